@@ -66,33 +66,6 @@ CREATE FUNCTION public.chassis_record_deletion() RETURNS trigger
 ALTER FUNCTION public.chassis_record_deletion() OWNER TO notification_owner;
 
 --
--- Name: chassis_state_from_reason(); Type: FUNCTION; Schema: public; Owner: notification_owner
---
-
-CREATE FUNCTION public.chassis_state_from_reason() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-    BEGIN
-        IF NEW.state IS NOT NULL AND NEW.retries IS DISTINCT FROM OLD.retries THEN
-            RETURN NEW;  -- the writer knows the columns
-        END IF;
-        IF NEW.reason ~ '^(retrying: |failed like others)' THEN
-            NEW.state := 'retrying';
-            NEW.failure_kind := NEW.type || left(split_part(NEW.reason, ':', 2), 255);
-            NEW.failing_since := CASE WHEN NEW.state = OLD.state THEN OLD.failing_since
-                                      WHEN OLD.state IS NULL THEN NEW.parked_at ELSE now() END;
-            NEW.retry_at := now();
-        ELSE
-            NEW.state := CASE WHEN starts_with(NEW.reason, 'waits behind') THEN 'waiting' ELSE 'dead' END;
-            NEW.retry_at := NULL;
-        END IF;
-        RETURN NEW;
-    END $$;
-
-
-ALTER FUNCTION public.chassis_state_from_reason() OWNER TO notification_owner;
-
---
 -- Name: chassis_track_deletions(regclass, text); Type: FUNCTION; Schema: public; Owner: notification_owner
 --
 
@@ -303,6 +276,19 @@ CREATE TABLE public.chassis_carried_tables (
 ALTER TABLE public.chassis_carried_tables OWNER TO notification_owner;
 
 --
+-- Name: chassis_contracts; Type: TABLE; Schema: public; Owner: notification_owner
+--
+
+CREATE TABLE public.chassis_contracts (
+    digest text NOT NULL,
+    snapshot text NOT NULL,
+    deployed_at timestamp with time zone NOT NULL
+);
+
+
+ALTER TABLE public.chassis_contracts OWNER TO notification_owner;
+
+--
 -- Name: chassis_deleted; Type: TABLE; Schema: public; Owner: notification_owner
 --
 
@@ -350,6 +336,17 @@ CREATE TABLE public.chassis_migrations (
 
 
 ALTER TABLE public.chassis_migrations OWNER TO notification_owner;
+
+--
+-- Name: chassis_new_fields; Type: TABLE; Schema: public; Owner: notification_owner
+--
+
+CREATE TABLE public.chassis_new_fields (
+    field text NOT NULL
+);
+
+
+ALTER TABLE public.chassis_new_fields OWNER TO notification_owner;
 
 --
 -- Name: chassis_recovery; Type: TABLE; Schema: public; Owner: notification_owner
@@ -476,10 +473,10 @@ PARTITION BY RANGE (id);
 ALTER TABLE public.inbox OWNER TO notification_owner;
 
 --
--- Name: inbox_20270105; Type: TABLE; Schema: public; Owner: notification_owner
+-- Name: inbox_20270106; Type: TABLE; Schema: public; Owner: notification_owner
 --
 
-CREATE TABLE public.inbox_20270105 (
+CREATE TABLE public.inbox_20270106 (
     id uuid NOT NULL,
     "position" bigint NOT NULL,
     source text NOT NULL,
@@ -491,7 +488,7 @@ CREATE TABLE public.inbox_20270105 (
 );
 
 
-ALTER TABLE public.inbox_20270105 OWNER TO notification_owner;
+ALTER TABLE public.inbox_20270106 OWNER TO notification_owner;
 
 --
 -- Name: inbox_default; Type: TABLE; Schema: public; Owner: notification_owner
@@ -600,10 +597,10 @@ PARTITION BY RANGE (id);
 ALTER TABLE public.outbox OWNER TO notification_owner;
 
 --
--- Name: outbox_20270105; Type: TABLE; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106; Type: TABLE; Schema: public; Owner: notification_owner
 --
 
-CREATE TABLE public.outbox_20270105 (
+CREATE TABLE public.outbox_20270106 (
     id uuid NOT NULL,
     seq bigint NOT NULL,
     shard smallint NOT NULL,
@@ -620,7 +617,7 @@ CREATE TABLE public.outbox_20270105 (
 );
 
 
-ALTER TABLE public.outbox_20270105 OWNER TO notification_owner;
+ALTER TABLE public.outbox_20270106 OWNER TO notification_owner;
 
 --
 -- Name: outbox_blocked; Type: TABLE; Schema: public; Owner: notification_owner
@@ -686,7 +683,7 @@ CREATE TABLE public.parked (
     body bytea NOT NULL,
     reason text NOT NULL,
     parked_at timestamp with time zone DEFAULT now() NOT NULL,
-    state text,
+    state text DEFAULT 'dead'::text,
     failure_kind text DEFAULT ''::text NOT NULL,
     retries integer DEFAULT 0 NOT NULL,
     failing_since timestamp with time zone,
@@ -750,10 +747,10 @@ CREATE TABLE public.suspects (
 ALTER TABLE public.suspects OWNER TO notification_owner;
 
 --
--- Name: inbox_20270105; Type: TABLE ATTACH; Schema: public; Owner: notification_owner
+-- Name: inbox_20270106; Type: TABLE ATTACH; Schema: public; Owner: notification_owner
 --
 
-ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_20270105 FOR VALUES FROM ('01a2e325-4400-0000-0000-000000000000') TO ('01a2e84b-a000-0000-0000-000000000000');
+ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_20270106 FOR VALUES FROM ('01a2e84b-a000-0000-0000-000000000000') TO ('01a2ed71-fc00-0000-0000-000000000000');
 
 
 --
@@ -764,10 +761,10 @@ ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_default DEFAULT;
 
 
 --
--- Name: outbox_20270105; Type: TABLE ATTACH; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106; Type: TABLE ATTACH; Schema: public; Owner: notification_owner
 --
 
-ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_20270105 FOR VALUES FROM ('01a2e325-4400-0000-0000-000000000000') TO ('01a2e84b-a000-0000-0000-000000000000');
+ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_20270106 FOR VALUES FROM ('01a2e84b-a000-0000-0000-000000000000') TO ('01a2ed71-fc00-0000-0000-000000000000');
 
 
 --
@@ -799,11 +796,11 @@ COPY public.alembic_version (version_num) FROM stdin;
 --
 
 COPY public.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum, fingerprint) FROM stdin;
-5	0005_address_corrections	0001	2027-01-05 22:32:45.16647+00	0005_address_corrections.py	5d23bb329b8f4c181c1cb14eb89296b5c5ffff04d44190dbb5b15b8f6bd751c8	68ada4b95ab0dadd65519383eeb9acd4bfc4f0793e78c83ed1823c1b0f24a1aa
-4	0004_digest	0001	2027-01-05 22:32:45.16647+00	0004_digest.py	9eafd565a88d5cfe476ba3f5783c917ebbfe94b2b182b110ef66efc1fc59f8c4	3965a384a520453fbffecea470ee4ba371e3f61a4a44ec52c2cf9cefe6d5e175
-3	0003_keys	0001	2027-01-05 22:32:45.16647+00	0003_keys.py	a38e0309715c77de1a1f7903c96fb91e386a79a49f080a2b713ada3dc4860f73	b6de0a610389cc769b4b2db88fad0b6a41057e78050eee3d052c5a17a24eaa9a
-2	0002	0001	2027-01-05 22:32:45.16647+00	0002_first_mails.py	73ba432a12a22022da076e82b998a450b097de35be77bced1fad859651c33615	5593d036bae0d0649d4b861ef35d2778caf15dceda22f0fb645ceb232c5be7fb
-1	0001	0001	2027-01-05 22:32:45.16647+00	0001_first.py	d9388881f8f7a67129ca3aca10d20b3a044685c8a247144c4d04770920200f57	90fb5bdb3c14f8aa7ada2f08e8bdace03343a9a4394828c1d2527836eb256690
+1	0001	0001	2027-01-06 06:54:52.311675+00	0001_first.py	d9388881f8f7a67129ca3aca10d20b3a044685c8a247144c4d04770920200f57	90fb5bdb3c14f8aa7ada2f08e8bdace03343a9a4394828c1d2527836eb256690
+2	0002	0001	2027-01-06 06:54:52.311675+00	0002_first_mails.py	73ba432a12a22022da076e82b998a450b097de35be77bced1fad859651c33615	5593d036bae0d0649d4b861ef35d2778caf15dceda22f0fb645ceb232c5be7fb
+3	0003_keys	0001	2027-01-06 06:54:52.311675+00	0003_keys.py	a38e0309715c77de1a1f7903c96fb91e386a79a49f080a2b713ada3dc4860f73	b6de0a610389cc769b4b2db88fad0b6a41057e78050eee3d052c5a17a24eaa9a
+4	0004_digest	0001	2027-01-06 06:54:52.311675+00	0004_digest.py	9eafd565a88d5cfe476ba3f5783c917ebbfe94b2b182b110ef66efc1fc59f8c4	3965a384a520453fbffecea470ee4ba371e3f61a4a44ec52c2cf9cefe6d5e175
+5	0005_address_corrections	0001	2027-01-06 06:54:52.311675+00	0005_address_corrections.py	5d23bb329b8f4c181c1cb14eb89296b5c5ffff04d44190dbb5b15b8f6bd751c8	68ada4b95ab0dadd65519383eeb9acd4bfc4f0793e78c83ed1823c1b0f24a1aa
 \.
 
 
@@ -824,6 +821,15 @@ COPY public.chassis_carried_tables (name) FROM stdin;
 
 
 --
+-- Data for Name: chassis_contracts; Type: TABLE DATA; Schema: public; Owner: notification_owner
+--
+
+COPY public.chassis_contracts (digest, snapshot, deployed_at) FROM stdin;
+32fb35ab991a1f49fc064824419b59d55324d5d38f3d1706ea5cac6915e91ed8	{\n  "services": [\n    "notification",\n    "order",\n    "payment"\n  ],\n  "payloads": {\n    "notification.sent.v1": {\n      "kind": "event",\n      "writer": "notification",\n      "writes": {"properties": {"key": {"type": "string"}, "kind": {"type": "string"}}, "required": ["key", "kind"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "notification.failed.v1": {\n      "kind": "event",\n      "writer": "notification",\n      "writes": {"properties": {"key": {"type": "string"}, "kind": {"type": "string"}, "reason": {"type": "string"}}, "required": ["key", "kind", "reason"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "notification.repeat_rejected.v1": {\n      "kind": "event",\n      "writer": "notification",\n      "writes": {"properties": {"key": {"type": "string"}, "kind": {"type": "string"}, "reason": {"type": "string"}}, "required": ["key", "kind", "reason"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "notification.erasure_reported.v1": {\n      "kind": "event",\n      "writer": "notification",\n      "writes": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "required": ["consumes", "fields", "found", "joined", "received", "related", "sent", "sent_at", "unfinished", "upcoming"], "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"},\n      "readers": {\n        "order": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "order.confirmed.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "total_cents"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "total_cents"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "order.cancelled.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reason": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "reason", "total_cents"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reason": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "reason", "total_cents"], "type": "object"},\n        "payment": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "erasure.requested.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"},\n        "payment": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.refunded.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "reference"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email"], "type": "object"},\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.refund_owed.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts", "reference"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.refund_settled.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts", "reference"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "notification.effect.mail": {\n      "kind": "effect",\n      "writer": "notification",\n      "writes": {"$defs": {"JsonValue": {}}, "properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "decimals": {"type": "integer"}, "email": {"type": "string"}, "mail_from": {"type": "string"}, "order_id": {"format": "uuid", "type": "string"}, "ordering_key": {"type": "string"}, "reason": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "reply_to": {"type": "string"}, "template": {"enum": ["order_confirmed", "order_cancelled", "payment_refunded", "refund_owed", "refund_settled", "order_rejected", "order_refunded", "order_charged_back"], "type": "string"}, "variables": {"additionalProperties": {"$ref": "#/$defs/JsonValue"}, "type": "object"}}, "required": ["amount_cents", "currency", "decimals", "email", "mail_from", "order_id", "ordering_key", "reason", "reply_to", "template", "variables"], "type": "object"},\n      "readers": {\n        "notification": {"$defs": {"JsonValue": {}}, "properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "decimals": {"type": "integer"}, "email": {"type": "string"}, "mail_from": {"type": "string"}, "order_id": {"format": "uuid", "type": "string"}, "ordering_key": {"type": "string"}, "reason": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "reply_to": {"type": "string"}, "template": {"enum": ["order_confirmed", "order_cancelled", "payment_refunded", "refund_owed", "refund_settled", "order_rejected", "order_refunded", "order_charged_back"], "type": "string"}, "variables": {"additionalProperties": {"$ref": "#/$defs/JsonValue"}, "type": "object"}}, "required": ["amount_cents", "currency", "email", "order_id", "template"], "type": "object"}\n      },\n      "earlier": []\n    }\n  },\n  "accepted": [],\n  "known": []\n}\n	2027-01-06 06:54:57.270291+00
+\.
+
+
+--
 -- Data for Name: chassis_deleted; Type: TABLE DATA; Schema: public; Owner: notification_owner
 --
 
@@ -836,7 +842,7 @@ COPY public.chassis_deleted (link, subject) FROM stdin;
 --
 
 COPY public.chassis_erasures (id, partition, version, user_id, round, requested_by, requested_at, completed_at, due_at, last_subject, batch, reports, waiting_for, erased_at) FROM stdin;
-01a2e7fb-ee71-7184-980f-5e71249922cc	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]	2027-01-05 22:33:02.477612+00
+01a2e9c8-0ab4-72fc-ac30-f47628e95f43	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]	2027-01-06 06:55:39.759552+00
 \.
 
 
@@ -845,19 +851,29 @@ COPY public.chassis_erasures (id, partition, version, user_id, round, requested_
 --
 
 COPY public.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-05 22:32:45.16647+00
-0002_retry_state	\N	2027-01-05 22:32:45.16647+00
-0003_effect_scheduling	\N	2027-01-05 22:32:45.16647+00
-0004_relay_recovery	\N	2027-01-05 22:32:45.16647+00
-0005_migration_files	\N	2027-01-05 22:32:45.16647+00
-0006_erasures	\N	2027-01-05 22:32:45.16647+00
-0007_sidecar_origin	\N	2027-01-05 22:32:45.16647+00
-0008_superseded_dead_letters	\N	2027-01-05 22:32:45.16647+00
-0009_migration_fingerprints	\N	2027-01-05 22:32:45.16647+00
-0010_erased_copies	\N	2027-01-05 22:32:45.16647+00
-0011_carried_rows	\N	2027-01-05 22:32:45.16647+00
-0012_subscriptions	\N	2027-01-05 22:32:45.16647+00
-0013_late_events	\N	2027-01-05 22:32:45.16647+00
+0001_retention	\N	2027-01-06 06:54:52.311675+00
+0002_retry_state	\N	2027-01-06 06:54:52.311675+00
+0003_effect_scheduling	\N	2027-01-06 06:54:52.311675+00
+0004_relay_recovery	\N	2027-01-06 06:54:52.311675+00
+0005_migration_files	\N	2027-01-06 06:54:52.311675+00
+0006_erasures	\N	2027-01-06 06:54:52.311675+00
+0007_sidecar_origin	\N	2027-01-06 06:54:52.311675+00
+0008_superseded_dead_letters	\N	2027-01-06 06:54:52.311675+00
+0009_migration_fingerprints	\N	2027-01-06 06:54:52.311675+00
+0010_erased_copies	\N	2027-01-06 06:54:52.311675+00
+0011_carried_rows	\N	2027-01-06 06:54:52.311675+00
+0012_subscriptions	\N	2027-01-06 06:54:52.311675+00
+0013_late_events	\N	2027-01-06 06:54:52.311675+00
+0014_one_state	0004_relay_recovery	2027-01-06 06:54:52.311675+00
+0015_contracts	\N	2027-01-06 06:54:52.311675+00
+\.
+
+
+--
+-- Data for Name: chassis_new_fields; Type: TABLE DATA; Schema: public; Owner: notification_owner
+--
+
+COPY public.chassis_new_fields (field) FROM stdin;
 \.
 
 
@@ -875,12 +891,12 @@ COPY public.chassis_recovery (id, lost_at, cursor) FROM stdin;
 --
 
 COPY public.chassis_subscriptions (type, since) FROM stdin;
-erasure.requested.v1	2027-01-05 22:32:45.16647+00
-order.cancelled.v1	2027-01-05 22:32:45.16647+00
-order.confirmed.v1	2027-01-05 22:32:45.16647+00
-payment.refund_owed.v1	2027-01-05 22:32:45.16647+00
-payment.refund_settled.v1	2027-01-05 22:32:45.16647+00
-payment.refunded.v1	2027-01-05 22:32:45.16647+00
+erasure.requested.v1	2027-01-06 06:54:52.311675+00
+order.cancelled.v1	2027-01-06 06:54:52.311675+00
+order.confirmed.v1	2027-01-06 06:54:52.311675+00
+payment.refund_owed.v1	2027-01-06 06:54:52.311675+00
+payment.refund_settled.v1	2027-01-06 06:54:52.311675+00
+payment.refunded.v1	2027-01-06 06:54:52.311675+00
 \.
 
 
@@ -889,19 +905,19 @@ payment.refunded.v1	2027-01-05 22:32:45.16647+00
 --
 
 COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent, attempt, untried, created_at, due_at, leased_until, give_up_at, done_at, outcome, tenant, background) FROM stdin;
-01a2e7fb-e97a-7f79-94a7-55ff62ae1b69	1	mail	01a2e7fb-e93a-7624-b315-8e5394f6daf7	eb22cb54-a4ef-5202-afde-273b3caad6ac	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e7fb-e93a-7624-b315-8e5394f6daf7", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	3	01a2e7fb-e973-7275-85a3-6dae9d004e42	01a2e7fb-e979-723d-a8d3-0998647a9426	\N	1	0	2027-01-05 22:32:55.986613+00	2027-01-05 22:32:55.986613+00	\N	\N	2027-01-05 22:32:56.213226+00	done	voided	f
-01a2e7fb-e8c2-79cd-9b08-81c7292c24d4	2	mail	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	ed65dc79-93a4-5a4d-848c-585801e55043	{"email": "paid@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e7fb-e879-77c6-9969-9bb4b9f3cb56", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e7fb-e878-77a9-a962-74c10fdc8cd9	01a2e7fb-e8c1-778c-8a8f-9e38b5f7ef53	\N	1	0	2027-01-05 22:32:56.128637+00	2027-01-05 22:32:56.128637+00	\N	\N	2027-01-05 22:32:56.300877+00	done	paid	f
-01a2e7fb-e8ea-789a-935e-791eb17bebde	3	mail	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	eead4c86-05b9-54df-b0ff-b090c2a9f976	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "decimals": 2, "order_id": "01a2e7fb-e8df-7120-a0f0-3a04d562e0f1", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	1	01a2e7fb-e8de-7372-ad5f-dfe99dec49ac	01a2e7fb-e8e9-7009-85d4-7c6ab1eab5bd	\N	1	0	2027-01-05 22:32:56.159496+00	2027-01-05 22:32:56.159496+00	\N	\N	2027-01-05 22:32:56.300877+00	done	declined	f
-01a2e7fb-e90d-7530-b896-1081aca4fa52	4	mail	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	630bb708-8f3e-595c-ac8b-63e6d7caa4f0	{"email": "refused@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	1	01a2e7fb-e901-71bb-b0c7-2b4cecff1a6e	01a2e7fb-e90c-7ca8-8e15-6459648ec89a	\N	1	0	2027-01-05 22:32:56.159496+00	2027-01-05 22:32:56.159496+00	\N	\N	2027-01-05 22:32:56.300877+00	done	unreachable	f
-01a2e7fc-0c8e-7c3f-ac7e-ef9ab4d37e0c	8	mail	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	da05c325-e7c0-5176-896a-8d41bf88223b	{"email": "awaiting-refund@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e7fc-0c7f-751c-99b3-e7da71a368f0", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	0	01a2e7fc-0c7e-7029-adfa-2bce5b83a791	01a2e7fc-0c8d-7c4f-9da6-261d4a1fa209	\N	1	0	2027-01-05 22:33:05.121314+00	2027-01-05 22:33:05.121314+00	\N	\N	2027-01-05 22:33:05.174236+00	done	awaiting-refund	f
-01a2e7fb-e92f-786c-b796-e1cc994644ab	5	mail	01a2e7fb-e920-706d-8d3e-8f166da98048	e6eef7c3-b049-573a-bedd-9d9cc6a6afe9	{}	0	01a2e7fb-e91f-774f-87f3-6dcabd65b39a	01a2e7fb-e92e-7541-925d-501524fe33de	\N	1	0	2027-01-05 22:32:56.183184+00	2027-01-05 22:32:56.183184+00	\N	\N	2027-01-05 22:32:56.300877+00	done	refunded	f
-01a2e7fb-ea9e-7e7d-864e-4a1c81a1cd4f	6	mail	01a2e7fb-e920-706d-8d3e-8f166da98048	cc54272a-9746-5973-b897-7d7a2a8710c9	{}	0	01a2e7fb-ea87-77b0-8d77-917dafdd1525	01a2e7fb-ea9d-7709-9a28-16b63b813eb9	\N	1	0	2027-01-05 22:32:56.262032+00	2027-01-05 22:32:56.262032+00	\N	\N	2027-01-05 22:32:56.351678+00	done	refunded	f
-01a2e7fb-eaa0-7bea-807f-f6bc4a3f0d24	7	mail	01a2e7fb-e920-706d-8d3e-8f166da98048	85fc6e90-60ec-5de0-b0eb-c69cf0dca033	{}	0	01a2e7fb-ea87-77b0-8d77-917dafdd1525	01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8	\N	1	0	2027-01-05 22:32:56.446657+00	2027-01-05 22:32:56.446657+00	\N	\N	2027-01-05 22:32:56.567959+00	done	refunded	f
-01a2e7fc-0dbc-7318-b7d0-80f92226dc5a	9	mail	01a2e7fc-0c25-73f1-94ad-95481246f716	3b1f5524-68c0-5300-9cea-152d490a4147	{"email": "authenticated@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e7fc-0c25-73f1-94ad-95481246f716", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e7fc-0dce-73c1-b785-d1a5dbf4527e	01a2e7fc-0dbb-7777-9678-37e3a12e7ca2	\N	1	0	2027-01-05 22:33:05.483092+00	2027-01-05 22:33:05.483092+00	\N	\N	2027-01-05 22:33:05.592861+00	done	authenticated	f
-01a2e7fc-0f59-7e74-b5ec-f3dc66ebe022	10	mail	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	f2d14a5c-ecc1-5695-b111-9424eb3580ba	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e7fc-0c7f-751c-99b3-e7da71a368f0", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	0	01a2e7fc-0f4e-774b-a60f-c5ab926ba7fb	01a2e7fc-0f58-737f-a05c-6a7f2ab50904	\N	1	0	2027-01-05 22:33:05.650655+00	2027-01-05 22:33:05.650655+00	\N	\N	2027-01-05 22:33:05.811283+00	done	awaiting-refund	f
-01a2e7fc-1075-7e15-ab1f-f7e2706633e9	11	mail	01a2e7fc-1067-75a9-8bf2-fc013465df4e	17cb63de-cfb0-5a2d-90e6-2af7e03fb391	{"email": "refunding@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e7fc-1067-75a9-8bf2-fc013465df4e", "reply_to": "", "template": "order_confirmed", "mail_from": "", "amount_cents": 4500}	2	01a2e7fc-1066-709c-a7a3-8ca6ceb7a424	01a2e7fc-1074-70de-ae45-b2898dfa20d2	\N	1	0	2027-01-05 22:33:06.022209+00	2027-01-05 22:33:06.022209+00	\N	\N	2027-01-05 22:33:06.043964+00	done	refunding	f
-01a2e7fc-1442-7667-ba6f-befe0cd7ef67	13	mail	01a2e7fc-1067-75a9-8bf2-fc013465df4e	b2bb6677-86e0-5c5b-98ed-f5d28ce8b878	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e7fc-1067-75a9-8bf2-fc013465df4e", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	2	01a2e7fc-143b-772c-8cae-b477b767c2e9	01a2e7fc-1441-7670-8913-4b69e7be9380	\N	6	0	2027-01-05 22:33:06.930825+00	2027-01-05 22:33:34.150985+00	\N	\N	\N	RetryableError: cannot reach the mail server: Timed out waiting for server ready message	refunding	f
-01a2e7fc-1413-7641-aaac-6349e56542c3	12	mail	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	b5755bdd-6187-5dd4-8d9e-60f48efad707	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e7fc-13b2-7066-9fee-dd1abc9db5aa", "reply_to": "", "template": "order_cancelled", "mail_from": "", "amount_cents": 4500}	2	01a2e7fc-1407-77d8-85c8-8bbd20be90a8	01a2e7fc-1412-751d-9f23-76f4fc6ba4e2	\N	6	0	2027-01-05 22:33:06.865812+00	2027-01-05 22:33:30.952873+00	\N	\N	\N	RetryableError: cannot reach the mail server: Timed out waiting for server ready message	voiding	f
+01a2e9c7-fc31-71eb-9876-836c6e19c6c4	1	mail	01a2e9c7-fb66-748f-8cf1-672811abca8d	e5fe8475-338f-5b52-87e0-08af20d48b79	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e9c7-fb66-748f-8cf1-672811abca8d", "reply_to": "", "template": "order_cancelled", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "voided@mail.example"}	1	01a2e9c7-fbff-74dc-9e6a-9f7d4d74620b	01a2e9c7-fc30-7185-bfdd-4db715f598c7	\N	1	0	2027-01-06 06:55:27.618639+00	2027-01-06 06:55:27.618639+00	\N	\N	2027-01-06 06:55:28.478169+00	done	voided	f
+01a2e9c7-f895-77eb-bb89-c0b85fb9bffd	2	mail	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	0af3e14c-29ca-57c0-ba54-5313973bb341	{"email": "paid@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6", "reply_to": "", "template": "order_confirmed", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "paid@mail.example"}	2	01a2e9c7-f7a7-7214-9b45-ff41ffc3d192	01a2e9c7-f894-7fef-8621-660fac547c99	\N	1	0	2027-01-06 06:55:28.365254+00	2027-01-06 06:55:28.365254+00	\N	\N	2027-01-06 06:55:29.051537+00	done	paid	f
+01a2e9c7-f9aa-72b1-ba64-4496f3a1e451	3	mail	01a2e9c7-f98a-702e-8881-e7dea3a6088d	dead0bb5-6608-5dcd-9ea7-6b77010f57d6	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "decimals": 2, "order_id": "01a2e9c7-f98a-702e-8881-e7dea3a6088d", "reply_to": "", "template": "order_cancelled", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "declined@mail.example"}	1	01a2e9c7-f97a-7415-a1af-41949e5b53d3	01a2e9c7-f9a9-7b08-b593-cddb3e9f1750	\N	1	0	2027-01-06 06:55:28.574776+00	2027-01-06 06:55:28.574776+00	\N	\N	2027-01-06 06:55:29.051537+00	done	declined	f
+01a2e9c7-fa57-7e20-bec6-67363369638a	4	mail	01a2e9c7-fa36-7662-b07e-d8be0818339a	1d8358e0-df88-5d49-861d-3718635d7a86	{"email": "refused@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e9c7-fa36-7662-b07e-d8be0818339a", "reply_to": "", "template": "order_confirmed", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "refused@mail.example"}	2	01a2e9c7-fa2e-7320-accb-6e17f9e30df7	01a2e9c7-fa56-7f70-a322-d87ea155d1a4	\N	1	0	2027-01-06 06:55:28.692857+00	2027-01-06 06:55:28.692857+00	\N	\N	2027-01-06 06:55:29.051537+00	done	unreachable	f
+01a2e9c7-fb0e-735d-a3b6-86c839b2d5e7	5	mail	01a2e9c7-fae9-736c-9ab7-6e54083504b8	67497efb-061f-52ef-af05-5aeb0ccfe364	{}	0	01a2e9c7-fae6-76d5-a743-7ddeaf7c7833	01a2e9c7-fb0d-727f-85f1-cba7a61faf8f	\N	1	0	2027-01-06 06:55:28.76768+00	2027-01-06 06:55:28.76768+00	\N	\N	2027-01-06 06:55:29.051537+00	done	refunded	f
+01a2e9c8-02fb-7626-b8b9-b45dea6b8b71	6	mail	01a2e9c7-fae9-736c-9ab7-6e54083504b8	522e6639-242e-5e87-8053-1540ae8dd9d6	{}	0	01a2e9c8-02eb-70cc-9d7c-a87583d8d301	01a2e9c8-02fa-708d-9ab1-5951e7719b60	\N	1	0	2027-01-06 06:55:29.1103+00	2027-01-06 06:55:29.1103+00	\N	\N	2027-01-06 06:55:29.381268+00	done	refunded	f
+01a2e9c8-02fd-78ba-9b22-4618042e2ec5	7	mail	01a2e9c7-fae9-736c-9ab7-6e54083504b8	289a0b05-e6bd-55f6-b4b8-09a361d6c55d	{}	0	01a2e9c8-02eb-70cc-9d7c-a87583d8d301	01a2e9c8-02fc-7792-ae34-bc26f7b66d3f	\N	1	0	2027-01-06 06:55:29.579009+00	2027-01-06 06:55:29.579009+00	\N	\N	2027-01-06 06:55:29.702444+00	done	refunded	f
+01a2e9c8-3f69-7695-b32f-e8d1ff5d747c	8	mail	01a2e9c8-3f47-744a-bdfd-96c10074c862	bd5b09e7-0d72-5f55-af6e-102b8602ccaa	{"email": "awaiting-refund@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e9c8-3f47-744a-bdfd-96c10074c862", "reply_to": "", "template": "order_confirmed", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "awaiting-refund@mail.example"}	2	01a2e9c8-3f46-767a-a236-9856078f1b71	01a2e9c8-3f68-745d-a94c-bea6c8b4a2ca	\N	1	0	2027-01-06 06:55:45.002255+00	2027-01-06 06:55:45.002255+00	\N	\N	2027-01-06 06:55:45.092812+00	done	awaiting-refund	f
+01a2e9c8-438e-7493-ac49-f7f5a1ef69e4	9	mail	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	30fc6279-b24a-513b-89a6-467541fc6d90	{"email": "authenticated@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e9c8-3e87-772a-ae5e-c3882346fcc9", "reply_to": "", "template": "order_confirmed", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "authenticated@mail.example"}	1	01a2e9c8-439f-77a5-b81e-e51311bf5bcc	01a2e9c8-438d-7d78-8a01-23a6bbcf873b	\N	1	0	2027-01-06 06:55:46.480808+00	2027-01-06 06:55:46.480808+00	\N	\N	2027-01-06 06:55:46.530503+00	done	authenticated	f
+01a2e9c8-47c8-7596-adf6-e17d2aabe99c	10	mail	01a2e9c8-3f47-744a-bdfd-96c10074c862	e7b68b79-7588-538f-a75e-da741e08e21a	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e9c8-3f47-744a-bdfd-96c10074c862", "reply_to": "", "template": "order_cancelled", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "awaiting-refund@mail.example"}	2	01a2e9c8-47b3-7460-96eb-6590726c98d8	01a2e9c8-47c7-7596-9e9d-31d6d2de405c	\N	1	0	2027-01-06 06:55:46.69536+00	2027-01-06 06:55:46.69536+00	\N	\N	2027-01-06 06:55:46.769314+00	done	awaiting-refund	f
+01a2e9c8-494f-73fc-b78d-2614315e4e84	11	mail	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	7179f2db-777a-53d9-b673-d447d6ccf14b	{"email": "refunding@mail.example", "reason": null, "currency": "EUR", "decimals": 2, "order_id": "01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5", "reply_to": "", "template": "order_confirmed", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "refunding@mail.example"}	1	01a2e9c8-4945-736d-98eb-b0f4968ba24b	01a2e9c8-494e-7070-bd41-8f68e36701ef	\N	1	0	2027-01-06 06:55:47.250286+00	2027-01-06 06:55:47.250286+00	\N	\N	2027-01-06 06:55:47.386021+00	done	refunding	f
+01a2e9c8-4f4e-7ea0-811e-310f27846211	12	mail	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	59fa15a1-beff-5c78-b66b-aebfd1c6cc32	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e9c8-4eaf-71e2-b609-61d7348a8ddd", "reply_to": "", "template": "order_cancelled", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "voiding@mail.example"}	1	01a2e9c8-4f43-76b0-9f63-ff1f3233c2e5	01a2e9c8-4f4d-752d-b7e4-da6bd980f071	\N	7	0	2027-01-06 06:55:48.59245+00	2027-01-06 06:56:26.874832+00	\N	\N	\N	RetryableError: cannot reach the mail server: Timed out waiting for server ready message	voiding	f
+01a2e9c8-4f77-75f1-bc7f-2fd5809c9c2a	13	mail	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	715cb143-dea8-590a-99b4-eeb75a1fbacd	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "decimals": 2, "order_id": "01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5", "reply_to": "", "template": "order_cancelled", "mail_from": "", "variables": {}, "amount_cents": 4500, "ordering_key": "refunding@mail.example"}	1	01a2e9c8-4f6e-7532-9406-0c43966136fe	01a2e9c8-4f76-718f-81e5-773d824c31f7	\N	8	0	2027-01-06 06:55:48.689333+00	2027-01-06 06:56:24.027637+00	2027-01-06 06:56:34.038224+00	\N	\N	RetryableError: cannot reach the mail server: Timed out waiting for server ready message	refunding	f
 \.
 
 
@@ -910,7 +926,7 @@ COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, c
 --
 
 COPY public.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-05 22:33:00.724209+00	1
+1	2027-01-06 06:56:25.185361+00	1
 \.
 
 
@@ -919,35 +935,34 @@ COPY public.heartbeat (id, at, timeline) FROM stdin;
 --
 
 COPY public.idempotency (caller, route, key, command_id, request_hash, status, headers, body, seen, created_at) FROM stdin;
-	relay	marker	09771f14-9e21-4a84-a1ee-375b1c62fbe3	\\x	\N	{}	\N	1	infinity
 \.
 
 
 --
--- Data for Name: inbox_20270105; Type: TABLE DATA; Schema: public; Owner: notification_owner
+-- Data for Name: inbox_20270106; Type: TABLE DATA; Schema: public; Owner: notification_owner
 --
 
-COPY public.inbox_20270105 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
-01a2e7fb-e979-723d-a8d3-0998647a9426	1	order	order.cancelled.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	2	1	2027-01-05 22:32:55.986613+00
-01a2e7fb-e8c1-778c-8a8f-9e38b5f7ef53	2	order	order.confirmed.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	2	1	2027-01-05 22:32:56.128637+00
-01a2e7fb-e8e9-7009-85d4-7c6ab1eab5bd	3	order	order.cancelled.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	2	1	2027-01-05 22:32:56.159496+00
-01a2e7fb-e90c-7ca8-8e15-6459648ec89a	4	order	order.confirmed.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	2	1	2027-01-05 22:32:56.159496+00
-01a2e7fb-e92e-7541-925d-501524fe33de	5	order	order.confirmed.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	2	1	2027-01-05 22:32:56.183184+00
-01a2e7fb-ea9d-7709-9a28-16b63b813eb9	6	order	order.cancelled.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	3	1	2027-01-05 22:32:56.262032+00
-01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8	7	payment	payment.refunded.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	2	1	2027-01-05 22:32:56.446657+00
-01a2e7fb-efe9-7525-a659-31e5fa176d84	8	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	1	1	2027-01-05 22:32:57.632079+00
-01a2e7fb-f7c3-7776-af6e-1161f0ccbab0	9	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	2	1	2027-01-05 22:32:59.626501+00
-01a2e7fb-fb2f-76bd-a1e9-b3faf28554b7	10	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	3	1	2027-01-05 22:33:00.513386+00
-01a2e7fb-ffab-75bc-af90-32ef31a71445	11	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	4	1	2027-01-05 22:33:01.641663+00
-01a2e7fc-02ee-77d5-b3d7-f33a6bba37b6	12	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	5	1	2027-01-05 22:33:02.477612+00
-01a2e7fc-06d6-703a-a6fb-3d72ff253f4d	13	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	6	1	2027-01-05 22:33:03.463932+00
-01a2e7fc-0ad6-766e-b2e4-528e8ace37bf	14	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	7	1	2027-01-05 22:33:04.518927+00
-01a2e7fc-0c8d-7c4f-9da6-261d4a1fa209	15	order	order.confirmed.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	2	1	2027-01-05 22:33:05.121314+00
-01a2e7fc-0dbb-7777-9678-37e3a12e7ca2	16	order	order.confirmed.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	2	1	2027-01-05 22:33:05.483092+00
-01a2e7fc-0f58-737f-a05c-6a7f2ab50904	17	order	order.cancelled.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	3	1	2027-01-05 22:33:05.650655+00
-01a2e7fc-1074-70de-ae45-b2898dfa20d2	18	order	order.confirmed.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	2	1	2027-01-05 22:33:06.022209+00
-01a2e7fc-1412-751d-9f23-76f4fc6ba4e2	19	order	order.cancelled.v1	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	2	1	2027-01-05 22:33:06.865812+00
-01a2e7fc-1441-7670-8913-4b69e7be9380	20	order	order.cancelled.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	3	1	2027-01-05 22:33:06.930825+00
+COPY public.inbox_20270106 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
+01a2e9c7-fc30-7185-bfdd-4db715f598c7	1	order	order.cancelled.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	2	1	2027-01-06 06:55:27.618639+00
+01a2e9c7-f894-7fef-8621-660fac547c99	2	order	order.confirmed.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	2	1	2027-01-06 06:55:28.365254+00
+01a2e9c7-f9a9-7b08-b593-cddb3e9f1750	3	order	order.cancelled.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	2	1	2027-01-06 06:55:28.574776+00
+01a2e9c7-fa56-7f70-a322-d87ea155d1a4	4	order	order.confirmed.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	2	1	2027-01-06 06:55:28.692857+00
+01a2e9c7-fb0d-727f-85f1-cba7a61faf8f	5	order	order.confirmed.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	2	1	2027-01-06 06:55:28.76768+00
+01a2e9c8-02fa-708d-9ab1-5951e7719b60	6	order	order.cancelled.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	3	1	2027-01-06 06:55:29.1103+00
+01a2e9c8-02fc-7792-ae34-bc26f7b66d3f	7	payment	payment.refunded.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	2	1	2027-01-06 06:55:29.579009+00
+01a2e9c8-0e26-70d5-af4e-7b1613dca62a	8	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	1	1	2027-01-06 06:55:31.949471+00
+01a2e9c8-1564-730f-b331-61c8aa2b6658	9	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	2	1	2027-01-06 06:55:33.794686+00
+01a2e9c8-1c95-778e-87e9-870d56df2259	10	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	3	1	2027-01-06 06:55:35.681927+00
+01a2e9c8-2472-77bd-a1a0-0dd95d4273fd	11	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	4	1	2027-01-06 06:55:37.685059+00
+01a2e9c8-2caa-706e-a854-cdf2e8efb29d	12	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	5	1	2027-01-06 06:55:39.759552+00
+01a2e9c8-3449-768c-bfb8-862ce107587d	13	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	6	1	2027-01-06 06:55:41.691033+00
+01a2e9c8-3bc0-75a0-a912-a316fa9ed7ba	14	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	7	1	2027-01-06 06:55:43.653087+00
+01a2e9c8-3f68-745d-a94c-bea6c8b4a2ca	15	order	order.confirmed.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	2	1	2027-01-06 06:55:45.002255+00
+01a2e9c8-438d-7d78-8a01-23a6bbcf873b	16	order	order.confirmed.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	2	1	2027-01-06 06:55:46.480808+00
+01a2e9c8-47c7-7596-9e9d-31d6d2de405c	17	order	order.cancelled.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	3	1	2027-01-06 06:55:46.69536+00
+01a2e9c8-494e-7070-bd41-8f68e36701ef	18	order	order.confirmed.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	2	1	2027-01-06 06:55:47.250286+00
+01a2e9c8-4f4d-752d-b7e4-da6bd980f071	19	order	order.cancelled.v1	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	2	1	2027-01-06 06:55:48.59245+00
+01a2e9c8-4f76-718f-81e5-773d824c31f7	20	order	order.cancelled.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	3	1	2027-01-06 06:55:48.689333+00
 \.
 
 
@@ -972,7 +987,7 @@ COPY public.invalidations (cache, key, version, created_at) FROM stdin;
 --
 
 COPY public.members (name, available, since, expires_at) FROM stdin;
-vm:8220	t	2027-01-05 22:32:54.110878+00	2027-01-05 22:33:02.110878+00
+vm:8220	t	2027-01-06 06:55:14.260877+00	2027-01-06 06:55:22.260877+00
 \.
 
 
@@ -981,45 +996,45 @@ vm:8220	t	2027-01-05 22:32:54.110878+00	2027-01-05 22:33:02.110878+00
 --
 
 COPY public.notifications (id, partition, version, order_id, customer, kind, status, reason, email, key, variables_digest) FROM stdin;
-eb22cb54-a4ef-5202-afde-273b3caad6ac	3	1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	voided	order_cancelled	sent	\N	voided@mail.example		7a6dccd3-3a5b-54cc-af28-a7ffb06c3cde
-630bb708-8f3e-595c-ac8b-63e6d7caa4f0	1	1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	unreachable	order_confirmed	failed	550 5.1.1 Mailbox unavailable: this recipient is always refused	refused@mail.example		83e48324-822b-59e5-8590-7f4d5ba98d15
-ed65dc79-93a4-5a4d-848c-585801e55043	2	1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	paid	order_confirmed	sent	\N	paid@mail.example		7c86ad26-aa6f-5d31-a872-61704cbd9100
-eead4c86-05b9-54df-b0ff-b090c2a9f976	1	1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	declined	order_cancelled	sent	\N	declined@mail.example		2378ede5-8537-5914-b524-91db2a848f74
-e6eef7c3-b049-573a-bedd-9d9cc6a6afe9	0	1	01a2e7fb-e920-706d-8d3e-8f166da98048	refunded	order_confirmed	sent	\N	[erased]		\N
-cc54272a-9746-5973-b897-7d7a2a8710c9	0	1	01a2e7fb-e920-706d-8d3e-8f166da98048	refunded	order_cancelled	sent	\N	[erased]		\N
-85fc6e90-60ec-5de0-b0eb-c69cf0dca033	0	1	01a2e7fb-e920-706d-8d3e-8f166da98048	refunded	payment_refunded	sent	\N	[erased]		\N
-da05c325-e7c0-5176-896a-8d41bf88223b	0	1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	awaiting-refund	order_confirmed	sent	\N	awaiting-refund@mail.example		6d7a08e8-ba0d-53e2-80d9-d829a83b9896
-3b1f5524-68c0-5300-9cea-152d490a4147	2	1	01a2e7fc-0c25-73f1-94ad-95481246f716	authenticated	order_confirmed	sent	\N	authenticated@mail.example		998effad-c07e-5535-aef9-6b45b53f4bfb
-f2d14a5c-ecc1-5695-b111-9424eb3580ba	0	1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	awaiting-refund	order_cancelled	sent	\N	awaiting-refund@mail.example		f4082875-ef8c-5f66-aa72-5cf06287faaf
-17cb63de-cfb0-5a2d-90e6-2af7e03fb391	2	1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	refunding	order_confirmed	sent	\N	refunding@mail.example		1f37a05a-d6e2-5cd6-8598-62a9dedc3e0b
-b5755bdd-6187-5dd4-8d9e-60f48efad707	2	0	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	voiding	order_cancelled	waiting	\N	voiding@mail.example		5fe78e7c-ca96-54d4-97d7-e3ec16a14ea3
-b2bb6677-86e0-5c5b-98ed-f5d28ce8b878	2	0	01a2e7fc-1067-75a9-8bf2-fc013465df4e	refunding	order_cancelled	waiting	\N	refunding@mail.example		d63b7c63-8aeb-5c92-a884-6739b0f13c41
+e5fe8475-338f-5b52-87e0-08af20d48b79	1	1	01a2e9c7-fb66-748f-8cf1-672811abca8d	voided	order_cancelled	sent	\N	voided@mail.example		126c6cc0-d69f-5a2c-984b-a0e67fbe61d3
+1d8358e0-df88-5d49-861d-3718635d7a86	2	1	01a2e9c7-fa36-7662-b07e-d8be0818339a	unreachable	order_confirmed	failed	550 5.1.1 Mailbox unavailable: this recipient is always refused	refused@mail.example		f1fa730a-d944-5821-9cba-6293f3ac2331
+0af3e14c-29ca-57c0-ba54-5313973bb341	2	1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	paid	order_confirmed	sent	\N	paid@mail.example		3503e1fe-813b-5280-9bb4-e89b43b3ee50
+dead0bb5-6608-5dcd-9ea7-6b77010f57d6	1	1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	declined	order_cancelled	sent	\N	declined@mail.example		5f3c5fe6-b259-5e88-bf09-45654141fa11
+67497efb-061f-52ef-af05-5aeb0ccfe364	0	1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	refunded	order_confirmed	sent	\N	[erased]		\N
+522e6639-242e-5e87-8053-1540ae8dd9d6	0	1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	refunded	order_cancelled	sent	\N	[erased]		\N
+289a0b05-e6bd-55f6-b4b8-09a361d6c55d	0	1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	refunded	payment_refunded	sent	\N	[erased]		\N
+bd5b09e7-0d72-5f55-af6e-102b8602ccaa	2	1	01a2e9c8-3f47-744a-bdfd-96c10074c862	awaiting-refund	order_confirmed	sent	\N	awaiting-refund@mail.example		fc2f3a2d-d483-5baa-923f-443fc701f92d
+30fc6279-b24a-513b-89a6-467541fc6d90	1	1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	authenticated	order_confirmed	sent	\N	authenticated@mail.example		e8ff687e-f6db-5eae-8cac-e384c68de69e
+e7b68b79-7588-538f-a75e-da741e08e21a	2	1	01a2e9c8-3f47-744a-bdfd-96c10074c862	awaiting-refund	order_cancelled	sent	\N	awaiting-refund@mail.example		6339c475-a2c6-5c48-a4a8-7742cca0e240
+7179f2db-777a-53d9-b673-d447d6ccf14b	1	1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	refunding	order_confirmed	sent	\N	refunding@mail.example		95018f2c-1dcc-50ae-81b9-863c7e08aae5
+59fa15a1-beff-5c78-b66b-aebfd1c6cc32	1	0	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	voiding	order_cancelled	waiting	\N	voiding@mail.example		faed626b-b487-5b4e-a7dd-2290490613b1
+715cb143-dea8-590a-99b4-eeb75a1fbacd	1	0	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	refunding	order_cancelled	waiting	\N	refunding@mail.example		6f5881c1-63f2-5525-8774-e1e43f0a440b
 \.
 
 
 --
--- Data for Name: outbox_20270105; Type: TABLE DATA; Schema: public; Owner: notification_owner
+-- Data for Name: outbox_20270106; Type: TABLE DATA; Schema: public; Owner: notification_owner
 --
 
-COPY public.outbox_20270105 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
-01a2e7fb-e97b-7b1f-94b8-d801397b637d	1	3	notification.sent.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	1	{"key": "", "kind": "order_cancelled"}	01a2e7fb-e973-7275-85a3-6dae9d004e42	01a2e7fb-e979-723d-a8d3-0998647a9426	\N	2027-01-05 22:32:56.213226+00	2027-01-05 22:32:56.213226+00	f
-01a2e7fb-e8c3-77b1-a753-6ad4e313094d	2	2	notification.sent.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	1	{"key": "", "kind": "order_confirmed"}	01a2e7fb-e878-77a9-a962-74c10fdc8cd9	01a2e7fb-e8c1-778c-8a8f-9e38b5f7ef53	\N	2027-01-05 22:32:56.300877+00	2027-01-05 22:32:56.300877+00	f
-01a2e7fb-e8eb-781e-84b1-9d20d73de26c	3	1	notification.sent.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	{"key": "", "kind": "order_cancelled"}	01a2e7fb-e8de-7372-ad5f-dfe99dec49ac	01a2e7fb-e8e9-7009-85d4-7c6ab1eab5bd	\N	2027-01-05 22:32:56.300877+00	2027-01-05 22:32:56.300877+00	f
-01a2e7fb-e90e-7411-92b7-fcc1deb7bd84	4	1	notification.failed.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	{"key": "", "kind": "order_confirmed", "reason": "550 5.1.1 Mailbox unavailable: this recipient is always refused"}	01a2e7fb-e901-71bb-b0c7-2b4cecff1a6e	01a2e7fb-e90c-7ca8-8e15-6459648ec89a	\N	2027-01-05 22:32:56.300877+00	2027-01-05 22:32:56.300877+00	f
-01a2e7fb-e930-771d-be7e-71fede725b70	5	0	notification.sent.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	{"key": "", "kind": "order_confirmed"}	01a2e7fb-e91f-774f-87f3-6dcabd65b39a	01a2e7fb-e92e-7541-925d-501524fe33de	\N	2027-01-05 22:32:56.300877+00	2027-01-05 22:32:56.300877+00	f
-01a2e7fb-ea9f-7fb2-9557-adbb657d8166	6	0	notification.sent.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	{"key": "", "kind": "order_cancelled"}	01a2e7fb-ea87-77b0-8d77-917dafdd1525	01a2e7fb-ea9d-7709-9a28-16b63b813eb9	\N	2027-01-05 22:32:56.351678+00	2027-01-05 22:32:56.351678+00	f
-01a2e7fb-eaa1-7daf-9c94-5f5b529e896d	7	0	notification.sent.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	{"key": "", "kind": "payment_refunded"}	01a2e7fb-ea87-77b0-8d77-917dafdd1525	01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8	\N	2027-01-05 22:32:56.567959+00	2027-01-05 22:32:56.567959+00	f
-01a2e7fb-efea-7d34-bff5-1cd9d3d73f45	8	0	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e7fb-ef23-7524-95c1-26b3a0e375ab	01a2e7fb-efe9-7525-a659-31e5fa176d84	\N	2027-01-05 22:32:57.632079+00	2027-01-05 22:32:57.632079+00	f
-01a2e7fb-f7c4-780e-891e-ab047b67a034	9	0	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e7fb-f6f1-718b-9ae0-2fa7be1bd450	01a2e7fb-f7c3-7776-af6e-1161f0ccbab0	\N	2027-01-05 22:32:59.626501+00	2027-01-05 22:32:59.626501+00	f
-01a2e7fc-0ad7-7bb9-a1d2-467584033951	14	0	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e7fc-0a75-761b-a5d6-5e5e27bc9f86	01a2e7fc-0ad6-766e-b2e4-528e8ace37bf	\N	2027-01-05 22:33:04.518927+00	2027-01-05 22:33:04.518927+00	f
-01a2e7fc-0c8f-7be0-a71d-aaa5e9fe066a	15	0	notification.sent.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	{"key": "", "kind": "order_confirmed"}	01a2e7fc-0c7e-7029-adfa-2bce5b83a791	01a2e7fc-0c8d-7c4f-9da6-261d4a1fa209	\N	2027-01-05 22:33:05.174236+00	2027-01-05 22:33:05.174236+00	f
-01a2e7fc-0dbd-78d5-9c1f-22321330592a	16	2	notification.sent.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	1	{"key": "", "kind": "order_confirmed"}	01a2e7fc-0dce-73c1-b785-d1a5dbf4527e	01a2e7fc-0dbb-7777-9678-37e3a12e7ca2	\N	2027-01-05 22:33:05.592861+00	2027-01-05 22:33:05.592861+00	f
-01a2e7fc-0f5a-7e03-9d84-7491a6f7b384	17	0	notification.sent.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	{"key": "", "kind": "order_cancelled"}	01a2e7fc-0f4e-774b-a60f-c5ab926ba7fb	01a2e7fc-0f58-737f-a05c-6a7f2ab50904	\N	2027-01-05 22:33:05.811283+00	2027-01-05 22:33:05.811283+00	f
-01a2e7fc-1076-767a-9822-3f94973e1628	18	2	notification.sent.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	1	{"key": "", "kind": "order_confirmed"}	01a2e7fc-1066-709c-a7a3-8ca6ceb7a424	01a2e7fc-1074-70de-ae45-b2898dfa20d2	\N	2027-01-05 22:33:06.043964+00	2027-01-05 22:33:06.043964+00	f
-01a2e7fb-fb30-7623-bc82-d77a25cb6846	10	0	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	3	{"round": 3, "report": {"sent": {"01a2e7fb-e930-771d-be7e-71fede725b70": "notification.sent.v1", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "notification.sent.v1", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": ["85fc6e90-60ec-5de0-b0eb-c69cf0dca033", "cc54272a-9746-5973-b897-7d7a2a8710c9", "e6eef7c3-b049-573a-bedd-9d9cc6a6afe9"], "sent_at": {"01a2e7fb-e930-771d-be7e-71fede725b70": "2027-01-05T22:32:56.300877Z", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "2027-01-05T22:32:56.351678Z", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "2027-01-05T22:32:56.567959Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e7fb-e92e-7541-925d-501524fe33de": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e7fb-fadb-77b9-97f9-a60ed321bc16	01a2e7fb-fb2f-76bd-a1e9-b3faf28554b7	\N	2027-01-05 22:33:00.513386+00	2027-01-05 22:33:00.513386+00	f
-01a2e7fb-ffac-7ea5-86db-45e282e6bf0f	11	0	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	4	{"round": 4, "report": {"sent": {"01a2e7fb-e930-771d-be7e-71fede725b70": "notification.sent.v1", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "notification.sent.v1", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": [], "sent_at": {"01a2e7fb-e930-771d-be7e-71fede725b70": "2027-01-05T22:32:56.300877Z", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "2027-01-05T22:32:56.351678Z", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "2027-01-05T22:32:56.567959Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e7fb-e92e-7541-925d-501524fe33de": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e7fb-febf-767b-aa84-9f78bee2de64	01a2e7fb-ffab-75bc-af90-32ef31a71445	\N	2027-01-05 22:33:01.641663+00	2027-01-05 22:33:01.641663+00	f
-01a2e7fc-02ef-759e-b52d-c5a9960df681	12	0	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	5	{"round": 5, "report": {"sent": {"01a2e7fb-e930-771d-be7e-71fede725b70": "notification.sent.v1", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "notification.sent.v1", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": [], "sent_at": {"01a2e7fb-e930-771d-be7e-71fede725b70": "2027-01-05T22:32:56.300877Z", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "2027-01-05T22:32:56.351678Z", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "2027-01-05T22:32:56.567959Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e7fb-e92e-7541-925d-501524fe33de": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e7fc-02a5-7354-ae5e-b6434fc1a1b1	01a2e7fc-02ee-77d5-b3d7-f33a6bba37b6	\N	2027-01-05 22:33:02.477612+00	2027-01-05 22:33:02.477612+00	f
-01a2e7fc-06d7-7212-8b00-95d3e90df179	13	0	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	6	{"round": 6, "report": {"sent": {"01a2e7fb-e930-771d-be7e-71fede725b70": "notification.sent.v1", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "notification.sent.v1", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "notification.sent.v1"}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": [], "sent_at": {"01a2e7fb-e930-771d-be7e-71fede725b70": "2027-01-05T22:32:56.300877Z", "01a2e7fb-ea9f-7fb2-9557-adbb657d8166": "2027-01-05T22:32:56.351678Z", "01a2e7fb-eaa1-7daf-9c94-5f5b529e896d": "2027-01-05T22:32:56.567959Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e7fb-e92e-7541-925d-501524fe33de": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment"}, "upcoming": [], "unfinished": []}}	01a2e7fc-0691-70ed-9d79-2141fd7fe576	01a2e7fc-06d6-703a-a6fb-3d72ff253f4d	\N	2027-01-05 22:33:03.463932+00	2027-01-05 22:33:03.463932+00	f
+COPY public.outbox_20270106 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
+01a2e9c7-fc32-71ec-a623-00e892b3e94a	1	1	notification.sent.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	1	{"key": "", "kind": "order_cancelled"}	01a2e9c7-fbff-74dc-9e6a-9f7d4d74620b	01a2e9c7-fc30-7185-bfdd-4db715f598c7	\N	2027-01-06 06:55:28.478169+00	2027-01-06 06:55:28.478169+00	f
+01a2e9c7-f896-774c-bcaa-58452ac76a53	2	2	notification.sent.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	1	{"key": "", "kind": "order_confirmed"}	01a2e9c7-f7a7-7214-9b45-ff41ffc3d192	01a2e9c7-f894-7fef-8621-660fac547c99	\N	2027-01-06 06:55:29.051537+00	2027-01-06 06:55:29.051537+00	f
+01a2e9c7-f9ab-7d67-b688-688edc7afb0b	3	1	notification.sent.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	{"key": "", "kind": "order_cancelled"}	01a2e9c7-f97a-7415-a1af-41949e5b53d3	01a2e9c7-f9a9-7b08-b593-cddb3e9f1750	\N	2027-01-06 06:55:29.051537+00	2027-01-06 06:55:29.051537+00	f
+01a2e9c7-fa58-7d0c-89ad-23ebbb912460	4	2	notification.failed.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	1	{"key": "", "kind": "order_confirmed", "reason": "550 5.1.1 Mailbox unavailable: this recipient is always refused"}	01a2e9c7-fa2e-7320-accb-6e17f9e30df7	01a2e9c7-fa56-7f70-a322-d87ea155d1a4	\N	2027-01-06 06:55:29.051537+00	2027-01-06 06:55:29.051537+00	f
+01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc	5	0	notification.sent.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	{"key": "", "kind": "order_confirmed"}	01a2e9c7-fae6-76d5-a743-7ddeaf7c7833	01a2e9c7-fb0d-727f-85f1-cba7a61faf8f	\N	2027-01-06 06:55:29.051537+00	2027-01-06 06:55:29.051537+00	f
+01a2e9c8-02fc-77ec-936c-6dec5f8aaef5	6	0	notification.sent.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	{"key": "", "kind": "order_cancelled"}	01a2e9c8-02eb-70cc-9d7c-a87583d8d301	01a2e9c8-02fa-708d-9ab1-5951e7719b60	\N	2027-01-06 06:55:29.381268+00	2027-01-06 06:55:29.381268+00	f
+01a2e9c8-02fe-7511-b343-567e85f08a57	7	0	notification.sent.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	{"key": "", "kind": "payment_refunded"}	01a2e9c8-02eb-70cc-9d7c-a87583d8d301	01a2e9c8-02fc-7792-ae34-bc26f7b66d3f	\N	2027-01-06 06:55:29.702444+00	2027-01-06 06:55:29.702444+00	f
+01a2e9c8-0e27-7c83-8934-a8102f3392b2	8	0	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e9c8-0c9f-7274-9ac8-71652916a474	01a2e9c8-0e26-70d5-af4e-7b1613dca62a	\N	2027-01-06 06:55:31.949471+00	2027-01-06 06:55:31.949471+00	f
+01a2e9c8-1565-72cc-801a-3ae2666fcb68	9	0	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e9c8-1417-7768-bccb-ae8af1524c28	01a2e9c8-1564-730f-b331-61c8aa2b6658	\N	2027-01-06 06:55:33.794686+00	2027-01-06 06:55:33.794686+00	f
+01a2e9c8-344a-7244-aa44-328200eef5f6	13	0	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	6	{"round": 6, "report": {"sent": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "notification.sent.v1", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "notification.sent.v1", "01a2e9c8-02fe-7511-b343-567e85f08a57": "notification.sent.v1"}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": [], "sent_at": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "2027-01-06T06:55:29.051537Z", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "2027-01-06T06:55:29.381268Z", "01a2e9c8-02fe-7511-b343-567e85f08a57": "2027-01-06T06:55:29.702444Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e9c7-fb0d-727f-85f1-cba7a61faf8f": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment"}, "upcoming": [], "unfinished": []}}	01a2e9c8-333e-7630-b730-98b7f25a6128	01a2e9c8-3449-768c-bfb8-862ce107587d	\N	2027-01-06 06:55:41.691033+00	2027-01-06 06:55:41.691033+00	f
+01a2e9c8-1c96-73dc-be47-6545c01520e5	10	0	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	3	{"round": 3, "report": {"sent": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "notification.sent.v1", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "notification.sent.v1", "01a2e9c8-02fe-7511-b343-567e85f08a57": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": ["289a0b05-e6bd-55f6-b4b8-09a361d6c55d", "522e6639-242e-5e87-8053-1540ae8dd9d6", "67497efb-061f-52ef-af05-5aeb0ccfe364"], "sent_at": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "2027-01-06T06:55:29.051537Z", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "2027-01-06T06:55:29.381268Z", "01a2e9c8-02fe-7511-b343-567e85f08a57": "2027-01-06T06:55:29.702444Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e9c7-fb0d-727f-85f1-cba7a61faf8f": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment"}, "upcoming": [], "unfinished": []}}	01a2e9c8-1bd5-71e2-831c-b7eedbdcab73	01a2e9c8-1c95-778e-87e9-870d56df2259	\N	2027-01-06 06:55:35.681927+00	2027-01-06 06:55:35.681927+00	f
+01a2e9c8-2473-7344-9d34-55c4dee2a7a4	11	0	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	4	{"round": 4, "report": {"sent": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "notification.sent.v1", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "notification.sent.v1", "01a2e9c8-02fe-7511-b343-567e85f08a57": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": [], "sent_at": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "2027-01-06T06:55:29.051537Z", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "2027-01-06T06:55:29.381268Z", "01a2e9c8-02fe-7511-b343-567e85f08a57": "2027-01-06T06:55:29.702444Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e9c7-fb0d-727f-85f1-cba7a61faf8f": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment"}, "upcoming": [], "unfinished": []}}	01a2e9c8-23a4-7069-a48f-531dc87f83bc	01a2e9c8-2472-77bd-a1a0-0dd95d4273fd	\N	2027-01-06 06:55:37.685059+00	2027-01-06 06:55:37.685059+00	f
+01a2e9c8-2cab-7f46-9e39-63f3adb61c16	12	0	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	5	{"round": 5, "report": {"sent": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "notification.sent.v1", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "notification.sent.v1", "01a2e9c8-02fe-7511-b343-567e85f08a57": "notification.sent.v1"}, "found": 6, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": [], "sent_at": {"01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc": "2027-01-06T06:55:29.051537Z", "01a2e9c8-02fc-77ec-936c-6dec5f8aaef5": "2027-01-06T06:55:29.381268Z", "01a2e9c8-02fe-7511-b343-567e85f08a57": "2027-01-06T06:55:29.702444Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {"01a2e9c7-fb0d-727f-85f1-cba7a61faf8f": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment"}, "upcoming": [], "unfinished": []}}	01a2e9c8-2b6c-716f-b19c-c532b5477e43	01a2e9c8-2caa-706e-a854-cdf2e8efb29d	\N	2027-01-06 06:55:39.759552+00	2027-01-06 06:55:39.759552+00	f
+01a2e9c8-3bc1-7fa7-bf88-81aab3f3c876	14	0	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e9c8-3b06-70ec-a7c6-4dde7e70c94c	01a2e9c8-3bc0-75a0-a912-a316fa9ed7ba	\N	2027-01-06 06:55:43.653087+00	2027-01-06 06:55:43.653087+00	f
+01a2e9c8-3f6a-7ed6-b1aa-2f545de686a0	15	2	notification.sent.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	{"key": "", "kind": "order_confirmed"}	01a2e9c8-3f46-767a-a236-9856078f1b71	01a2e9c8-3f68-745d-a94c-bea6c8b4a2ca	\N	2027-01-06 06:55:45.092812+00	2027-01-06 06:55:45.092812+00	f
+01a2e9c8-438f-752e-a1db-5b05812caf5f	16	1	notification.sent.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	{"key": "", "kind": "order_confirmed"}	01a2e9c8-439f-77a5-b81e-e51311bf5bcc	01a2e9c8-438d-7d78-8a01-23a6bbcf873b	\N	2027-01-06 06:55:46.530503+00	2027-01-06 06:55:46.530503+00	f
+01a2e9c8-47c9-77b2-b9b4-6acb6fa1e261	17	2	notification.sent.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	{"key": "", "kind": "order_cancelled"}	01a2e9c8-47b3-7460-96eb-6590726c98d8	01a2e9c8-47c7-7596-9e9d-31d6d2de405c	\N	2027-01-06 06:55:46.769314+00	2027-01-06 06:55:46.769314+00	f
+01a2e9c8-4950-7558-80c6-6ef137d9711e	18	1	notification.sent.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	{"key": "", "kind": "order_confirmed"}	01a2e9c8-4945-736d-98eb-b0f4968ba24b	01a2e9c8-494e-7070-bd41-8f68e36701ef	\N	2027-01-06 06:55:47.386021+00	2027-01-06 06:55:47.386021+00	f
 \.
 
 
@@ -1158,6 +1173,14 @@ ALTER TABLE ONLY public.chassis_carried_tables
 
 
 --
+-- Name: chassis_contracts chassis_contracts_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
+--
+
+ALTER TABLE ONLY public.chassis_contracts
+    ADD CONSTRAINT chassis_contracts_pkey PRIMARY KEY (digest);
+
+
+--
 -- Name: chassis_deleted chassis_deleted_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
 --
 
@@ -1179,6 +1202,14 @@ ALTER TABLE ONLY public.chassis_erasures
 
 ALTER TABLE ONLY public.chassis_migrations
     ADD CONSTRAINT chassis_migrations_pkey PRIMARY KEY (name);
+
+
+--
+-- Name: chassis_new_fields chassis_new_fields_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
+--
+
+ALTER TABLE ONLY public.chassis_new_fields
+    ADD CONSTRAINT chassis_new_fields_pkey PRIMARY KEY (field);
 
 
 --
@@ -1230,11 +1261,11 @@ ALTER TABLE ONLY public.inbox
 
 
 --
--- Name: inbox_20270105 inbox_20270105_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
+-- Name: inbox_20270106 inbox_20270106_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
 --
 
-ALTER TABLE ONLY public.inbox_20270105
-    ADD CONSTRAINT inbox_20270105_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY public.inbox_20270106
+    ADD CONSTRAINT inbox_20270106_pkey PRIMARY KEY (id);
 
 
 --
@@ -1278,11 +1309,11 @@ ALTER TABLE ONLY public.outbox
 
 
 --
--- Name: outbox_20270105 outbox_20270105_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106 outbox_20270106_pkey; Type: CONSTRAINT; Schema: public; Owner: notification_owner
 --
 
-ALTER TABLE ONLY public.outbox_20270105
-    ADD CONSTRAINT outbox_20270105_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY public.outbox_20270106
+    ADD CONSTRAINT outbox_20270106_pkey PRIMARY KEY (id);
 
 
 --
@@ -1376,10 +1407,10 @@ CREATE INDEX inbox_subject ON ONLY public.inbox USING btree (subject);
 
 
 --
--- Name: inbox_20270105_subject_idx; Type: INDEX; Schema: public; Owner: notification_owner
+-- Name: inbox_20270106_subject_idx; Type: INDEX; Schema: public; Owner: notification_owner
 --
 
-CREATE INDEX inbox_20270105_subject_idx ON public.inbox_20270105 USING btree (subject);
+CREATE INDEX inbox_20270106_subject_idx ON public.inbox_20270106 USING btree (subject);
 
 
 --
@@ -1418,10 +1449,10 @@ CREATE INDEX outbox_late ON ONLY public.outbox USING btree (created_at) WHERE (u
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX; Schema: public; Owner: notification_owner
 --
 
-CREATE INDEX outbox_20270105_created_at_idx ON public.outbox_20270105 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
+CREATE INDEX outbox_20270106_created_at_idx ON public.outbox_20270106 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
 
 
 --
@@ -1432,10 +1463,10 @@ CREATE INDEX outbox_unpublished ON ONLY public.outbox USING btree (shard, seq) W
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX; Schema: public; Owner: notification_owner
 --
 
-CREATE INDEX outbox_20270105_shard_seq_idx ON public.outbox_20270105 USING btree (shard, seq) WHERE (published_at IS NULL);
+CREATE INDEX outbox_20270106_shard_seq_idx ON public.outbox_20270106 USING btree (shard, seq) WHERE (published_at IS NULL);
 
 
 --
@@ -1446,10 +1477,10 @@ CREATE INDEX outbox_subject ON ONLY public.outbox USING btree (subject);
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106_subject_idx; Type: INDEX; Schema: public; Owner: notification_owner
 --
 
-CREATE INDEX outbox_20270105_subject_idx ON public.outbox_20270105 USING btree (subject);
+CREATE INDEX outbox_20270106_subject_idx ON public.outbox_20270106 USING btree (subject);
 
 
 --
@@ -1502,17 +1533,17 @@ CREATE INDEX parked_subject ON public.parked USING btree (subject);
 
 
 --
--- Name: inbox_20270105_pkey; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
+-- Name: inbox_20270106_pkey; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
 --
 
-ALTER INDEX public.inbox_pkey ATTACH PARTITION public.inbox_20270105_pkey;
+ALTER INDEX public.inbox_pkey ATTACH PARTITION public.inbox_20270106_pkey;
 
 
 --
--- Name: inbox_20270105_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
+-- Name: inbox_20270106_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
 --
 
-ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_20270105_subject_idx;
+ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_20270106_subject_idx;
 
 
 --
@@ -1530,31 +1561,31 @@ ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_default_subject_i
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
 --
 
-ALTER INDEX public.outbox_late ATTACH PARTITION public.outbox_20270105_created_at_idx;
-
-
---
--- Name: outbox_20270105_pkey; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
---
-
-ALTER INDEX public.outbox_pkey ATTACH PARTITION public.outbox_20270105_pkey;
+ALTER INDEX public.outbox_late ATTACH PARTITION public.outbox_20270106_created_at_idx;
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106_pkey; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
 --
 
-ALTER INDEX public.outbox_unpublished ATTACH PARTITION public.outbox_20270105_shard_seq_idx;
+ALTER INDEX public.outbox_pkey ATTACH PARTITION public.outbox_20270106_pkey;
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
 --
 
-ALTER INDEX public.outbox_subject ATTACH PARTITION public.outbox_20270105_subject_idx;
+ALTER INDEX public.outbox_unpublished ATTACH PARTITION public.outbox_20270106_shard_seq_idx;
+
+
+--
+-- Name: outbox_20270106_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: notification_owner
+--
+
+ALTER INDEX public.outbox_subject ATTACH PARTITION public.outbox_20270106_subject_idx;
 
 
 --
@@ -1600,13 +1631,6 @@ CREATE TRIGGER chassis_superseded AFTER UPDATE OF outcome ON public.effects FOR 
 
 
 --
--- Name: parked state_from_reason; Type: TRIGGER; Schema: public; Owner: notification_owner
---
-
-CREATE TRIGGER state_from_reason BEFORE INSERT OR UPDATE OF reason ON public.parked FOR EACH ROW EXECUTE FUNCTION public.chassis_state_from_reason();
-
-
---
 -- Name: SCHEMA public; Type: ACL; Schema: -; Owner: notification_owner
 --
 
@@ -1629,14 +1653,6 @@ GRANT ALL ON FUNCTION public.chassis_end_dead_letter() TO notification_app;
 
 REVOKE ALL ON FUNCTION public.chassis_record_deletion() FROM PUBLIC;
 GRANT ALL ON FUNCTION public.chassis_record_deletion() TO notification_app;
-
-
---
--- Name: FUNCTION chassis_state_from_reason(); Type: ACL; Schema: public; Owner: notification_owner
---
-
-REVOKE ALL ON FUNCTION public.chassis_state_from_reason() FROM PUBLIC;
-GRANT ALL ON FUNCTION public.chassis_state_from_reason() TO notification_app;
 
 
 --
@@ -1726,6 +1742,14 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_carried_tables TO noti
 
 
 --
+-- Name: TABLE chassis_contracts; Type: ACL; Schema: public; Owner: notification_owner
+--
+
+GRANT SELECT ON TABLE public.chassis_contracts TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_contracts TO notification_app;
+
+
+--
 -- Name: TABLE chassis_deleted; Type: ACL; Schema: public; Owner: notification_owner
 --
 
@@ -1747,6 +1771,14 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_erasures TO notificati
 
 GRANT SELECT ON TABLE public.chassis_migrations TO verifier;
 GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_migrations TO notification_app;
+
+
+--
+-- Name: TABLE chassis_new_fields; Type: ACL; Schema: public; Owner: notification_owner
+--
+
+GRANT SELECT ON TABLE public.chassis_new_fields TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_new_fields TO notification_app;
 
 
 --
@@ -1805,11 +1837,11 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox TO notification_app;
 
 
 --
--- Name: TABLE inbox_20270105; Type: ACL; Schema: public; Owner: notification_owner
+-- Name: TABLE inbox_20270106; Type: ACL; Schema: public; Owner: notification_owner
 --
 
-GRANT SELECT ON TABLE public.inbox_20270105 TO verifier;
-GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox_20270105 TO notification_app;
+GRANT SELECT ON TABLE public.inbox_20270106 TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox_20270106 TO notification_app;
 
 
 --
@@ -1860,11 +1892,11 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox TO notification_app;
 
 
 --
--- Name: TABLE outbox_20270105; Type: ACL; Schema: public; Owner: notification_owner
+-- Name: TABLE outbox_20270106; Type: ACL; Schema: public; Owner: notification_owner
 --
 
-GRANT SELECT ON TABLE public.outbox_20270105 TO verifier;
-GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox_20270105 TO notification_app;
+GRANT SELECT ON TABLE public.outbox_20270106 TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox_20270106 TO notification_app;
 
 
 --

@@ -66,33 +66,6 @@ CREATE FUNCTION public.chassis_record_deletion() RETURNS trigger
 ALTER FUNCTION public.chassis_record_deletion() OWNER TO order_owner;
 
 --
--- Name: chassis_state_from_reason(); Type: FUNCTION; Schema: public; Owner: order_owner
---
-
-CREATE FUNCTION public.chassis_state_from_reason() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-    BEGIN
-        IF NEW.state IS NOT NULL AND NEW.retries IS DISTINCT FROM OLD.retries THEN
-            RETURN NEW;  -- the writer knows the columns
-        END IF;
-        IF NEW.reason ~ '^(retrying: |failed like others)' THEN
-            NEW.state := 'retrying';
-            NEW.failure_kind := NEW.type || left(split_part(NEW.reason, ':', 2), 255);
-            NEW.failing_since := CASE WHEN NEW.state = OLD.state THEN OLD.failing_since
-                                      WHEN OLD.state IS NULL THEN NEW.parked_at ELSE now() END;
-            NEW.retry_at := now();
-        ELSE
-            NEW.state := CASE WHEN starts_with(NEW.reason, 'waits behind') THEN 'waiting' ELSE 'dead' END;
-            NEW.retry_at := NULL;
-        END IF;
-        RETURN NEW;
-    END $$;
-
-
-ALTER FUNCTION public.chassis_state_from_reason() OWNER TO order_owner;
-
---
 -- Name: chassis_track_deletions(regclass, text); Type: FUNCTION; Schema: public; Owner: order_owner
 --
 
@@ -286,6 +259,19 @@ CREATE TABLE public.chassis_carried_tables (
 ALTER TABLE public.chassis_carried_tables OWNER TO order_owner;
 
 --
+-- Name: chassis_contracts; Type: TABLE; Schema: public; Owner: order_owner
+--
+
+CREATE TABLE public.chassis_contracts (
+    digest text NOT NULL,
+    snapshot text NOT NULL,
+    deployed_at timestamp with time zone NOT NULL
+);
+
+
+ALTER TABLE public.chassis_contracts OWNER TO order_owner;
+
+--
 -- Name: chassis_deleted; Type: TABLE; Schema: public; Owner: order_owner
 --
 
@@ -333,6 +319,17 @@ CREATE TABLE public.chassis_migrations (
 
 
 ALTER TABLE public.chassis_migrations OWNER TO order_owner;
+
+--
+-- Name: chassis_new_fields; Type: TABLE; Schema: public; Owner: order_owner
+--
+
+CREATE TABLE public.chassis_new_fields (
+    field text NOT NULL
+);
+
+
+ALTER TABLE public.chassis_new_fields OWNER TO order_owner;
 
 --
 -- Name: chassis_recovery; Type: TABLE; Schema: public; Owner: order_owner
@@ -459,10 +456,10 @@ PARTITION BY RANGE (id);
 ALTER TABLE public.inbox OWNER TO order_owner;
 
 --
--- Name: inbox_20270105; Type: TABLE; Schema: public; Owner: order_owner
+-- Name: inbox_20270106; Type: TABLE; Schema: public; Owner: order_owner
 --
 
-CREATE TABLE public.inbox_20270105 (
+CREATE TABLE public.inbox_20270106 (
     id uuid NOT NULL,
     "position" bigint NOT NULL,
     source text NOT NULL,
@@ -474,7 +471,7 @@ CREATE TABLE public.inbox_20270105 (
 );
 
 
-ALTER TABLE public.inbox_20270105 OWNER TO order_owner;
+ALTER TABLE public.inbox_20270106 OWNER TO order_owner;
 
 --
 -- Name: inbox_default; Type: TABLE; Schema: public; Owner: order_owner
@@ -588,10 +585,10 @@ PARTITION BY RANGE (id);
 ALTER TABLE public.outbox OWNER TO order_owner;
 
 --
--- Name: outbox_20270105; Type: TABLE; Schema: public; Owner: order_owner
+-- Name: outbox_20270106; Type: TABLE; Schema: public; Owner: order_owner
 --
 
-CREATE TABLE public.outbox_20270105 (
+CREATE TABLE public.outbox_20270106 (
     id uuid NOT NULL,
     seq bigint NOT NULL,
     shard smallint NOT NULL,
@@ -608,7 +605,7 @@ CREATE TABLE public.outbox_20270105 (
 );
 
 
-ALTER TABLE public.outbox_20270105 OWNER TO order_owner;
+ALTER TABLE public.outbox_20270106 OWNER TO order_owner;
 
 --
 -- Name: outbox_blocked; Type: TABLE; Schema: public; Owner: order_owner
@@ -674,7 +671,7 @@ CREATE TABLE public.parked (
     body bytea NOT NULL,
     reason text NOT NULL,
     parked_at timestamp with time zone DEFAULT now() NOT NULL,
-    state text,
+    state text DEFAULT 'dead'::text,
     failure_kind text DEFAULT ''::text NOT NULL,
     retries integer DEFAULT 0 NOT NULL,
     failing_since timestamp with time zone,
@@ -773,10 +770,10 @@ CREATE TABLE public.suspects (
 ALTER TABLE public.suspects OWNER TO order_owner;
 
 --
--- Name: inbox_20270105; Type: TABLE ATTACH; Schema: public; Owner: order_owner
+-- Name: inbox_20270106; Type: TABLE ATTACH; Schema: public; Owner: order_owner
 --
 
-ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_20270105 FOR VALUES FROM ('01a2e325-4400-0000-0000-000000000000') TO ('01a2e84b-a000-0000-0000-000000000000');
+ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_20270106 FOR VALUES FROM ('01a2e84b-a000-0000-0000-000000000000') TO ('01a2ed71-fc00-0000-0000-000000000000');
 
 
 --
@@ -787,10 +784,10 @@ ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_default DEFAULT;
 
 
 --
--- Name: outbox_20270105; Type: TABLE ATTACH; Schema: public; Owner: order_owner
+-- Name: outbox_20270106; Type: TABLE ATTACH; Schema: public; Owner: order_owner
 --
 
-ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_20270105 FOR VALUES FROM ('01a2e325-4400-0000-0000-000000000000') TO ('01a2e84b-a000-0000-0000-000000000000');
+ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_20270106 FOR VALUES FROM ('01a2e84b-a000-0000-0000-000000000000') TO ('01a2ed71-fc00-0000-0000-000000000000');
 
 
 --
@@ -814,9 +811,9 @@ COPY public.alembic_version (version_num) FROM stdin;
 --
 
 COPY public.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum, fingerprint) FROM stdin;
-3	0003_staff	0001	2027-01-05 22:32:45.247134+00	0003_staff.py	4232558974cd1acc4cad7122f68bf003ded9d4a078e7f818e24d70b27e16a864	76af84f3e2d6938915d3a47ebc5f80da27809416d40fc7b6083f1915f18564cd
-2	0002_action	0001	2027-01-05 22:32:45.247134+00	0002_action.py	609b2ec3011972b038a722553ad895f13bbdc894e7f2f6017389bdfe0446cc9d	2f92e8fc57f9e0b1127e9d6a77c509264063cda2d144ad6bddab36b9b65d91f7
-1	0001	0001	2027-01-05 22:32:45.247134+00	0001_first.py	c30cf6453978446bc1b15ed276a9bcff2ea00c51e2e42b8e7e4ba2686adda508	5e9cd555a573123ddde0a713b8724a4cac3e9bf649abe2b19fb0034cc5e63b58
+1	0001	0001	2027-01-06 06:54:51.031265+00	0001_first.py	c30cf6453978446bc1b15ed276a9bcff2ea00c51e2e42b8e7e4ba2686adda508	5e9cd555a573123ddde0a713b8724a4cac3e9bf649abe2b19fb0034cc5e63b58
+2	0002_action	0001	2027-01-06 06:54:51.031265+00	0002_action.py	609b2ec3011972b038a722553ad895f13bbdc894e7f2f6017389bdfe0446cc9d	2f92e8fc57f9e0b1127e9d6a77c509264063cda2d144ad6bddab36b9b65d91f7
+3	0003_staff	0001	2027-01-06 06:54:51.031265+00	0003_staff.py	4232558974cd1acc4cad7122f68bf003ded9d4a078e7f818e24d70b27e16a864	76af84f3e2d6938915d3a47ebc5f80da27809416d40fc7b6083f1915f18564cd
 \.
 
 
@@ -838,6 +835,15 @@ chassis_erasures
 
 
 --
+-- Data for Name: chassis_contracts; Type: TABLE DATA; Schema: public; Owner: order_owner
+--
+
+COPY public.chassis_contracts (digest, snapshot, deployed_at) FROM stdin;
+2b2fe6873491e64c8ab4fee55def3c33739193afee85008de4ab3c1fd046900b	{\n  "services": [\n    "notification",\n    "order",\n    "payment"\n  ],\n  "payloads": {\n    "order.placed.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "expires_at": {"format": "date-time", "type": "string"}, "payment_token": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "expires_at", "payment_token", "total_cents"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "expires_at": {"format": "date-time", "type": "string"}, "payment_token": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "expires_at", "payment_token", "total_cents"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "order.confirmed.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "total_cents"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "total_cents"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "order.cancelled.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reason": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "reason", "total_cents"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reason": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "reason", "total_cents"], "type": "object"},\n        "payment": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "erasure.requested.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"},\n        "payment": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.action_required.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"client_secret": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "reference": {"type": "string"}, "ttl_seconds": {"type": "number"}, "url": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["client_secret", "reference", "ttl_seconds", "url"], "type": "object"},\n      "readers": {\n        "order": {"properties": {"client_secret": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "ttl_seconds": {"type": "number"}, "url": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["client_secret", "ttl_seconds", "url"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.captured.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.declined.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"reason": {"type": "string"}, "reference": {"type": "string"}}, "required": ["reason", "reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {"reason": {"type": "string"}}, "required": ["reason"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.voided.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"reference": {"type": "string"}}, "required": ["reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.refunded.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "reference"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email"], "type": "object"},\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.charged_back.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.erasure_reported.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "required": ["consumes", "fields", "found", "joined", "received", "related", "sent", "sent_at", "unfinished", "upcoming"], "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"},\n      "readers": {\n        "order": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "notification.sent.v1": {\n      "kind": "event",\n      "writer": "notification",\n      "writes": {"properties": {"key": {"type": "string"}, "kind": {"type": "string"}}, "required": ["key", "kind"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "notification.failed.v1": {\n      "kind": "event",\n      "writer": "notification",\n      "writes": {"properties": {"key": {"type": "string"}, "kind": {"type": "string"}, "reason": {"type": "string"}}, "required": ["key", "kind", "reason"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "notification.erasure_reported.v1": {\n      "kind": "event",\n      "writer": "notification",\n      "writes": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "required": ["consumes", "fields", "found", "joined", "received", "related", "sent", "sent_at", "unfinished", "upcoming"], "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"},\n      "readers": {\n        "order": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"}\n      },\n      "earlier": []\n    }\n  },\n  "accepted": [],\n  "known": []\n}\n	2027-01-06 06:54:56.087942+00
+\.
+
+
+--
 -- Data for Name: chassis_deleted; Type: TABLE DATA; Schema: public; Owner: order_owner
 --
 
@@ -850,8 +856,8 @@ COPY public.chassis_deleted (link, subject) FROM stdin;
 --
 
 COPY public.chassis_erasures (id, partition, version, user_id, round, requested_by, requested_at, completed_at, due_at, last_subject, batch, reports, waiting_for, erased_at) FROM stdin;
-01a2e7fb-ee71-7184-980f-5e71249922cc	0	7	refunded	7	admin	2027-01-05 22:32:57.197232+00	2027-01-05 22:33:04.646949+00	\N	01a2e7fb-e920-706d-8d3e-8f166da98048	{"last": true, "after": "01a2e7fb-e920-706d-8d3e-8f166da98048", "erase": false, "found": true, "before": "2027-01-05T22:33:03.595032Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": []}	{"order": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "payment_token": "[erased]"}, "joined": "01a2e7fb-bfbf-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["notification.erasure_reported.v1", "notification.failed.v1", "notification.sent.v1", "payment.action_required.v1", "payment.captured.v1", "payment.charged_back.v1", "payment.declined.v1", "payment.erasure_reported.v1", "payment.refunded.v1", "payment.voided.v1"], "received": {}, "upcoming": [], "unfinished": []}, "payment": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}, "notification": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e7fb-bf6e-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	[]	2027-01-05 22:33:02.38036+00
-01a2e7fc-5fec-76e9-b501-0fb500bce431	0	1	paid	1	admin	2027-01-05 22:33:26.243144+00	\N	2027-01-05 23:33:26.447361+00	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	{"last": false, "after": "00000000-0000-0000-0000-000000000000", "erase": false, "found": false, "before": "2027-01-05T22:33:26.243144Z", "fields": {"email": "[erased]"}, "subjects": []}	{"order": {"sent": {}, "found": 0, "fields": {"email": "[erased]"}, "joined": "01a2e7fb-bfbf-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["notification.erasure_reported.v1", "notification.failed.v1", "notification.sent.v1", "payment.action_required.v1", "payment.captured.v1", "payment.charged_back.v1", "payment.declined.v1", "payment.erasure_reported.v1", "payment.refunded.v1", "payment.voided.v1"], "received": {}, "upcoming": ["01a2e7fb-e879-77c6-9969-9bb4b9f3cb56"], "unfinished": []}, "payment": null, "notification": null}	[]	\N
+01a2e9c8-0ab4-72fc-ac30-f47628e95f43	0	7	refunded	7	admin	2027-01-06 06:55:30.994109+00	2027-01-06 06:55:44.097703+00	\N	01a2e9c7-fae9-736c-9ab7-6e54083504b8	{"last": true, "after": "01a2e9c7-fae9-736c-9ab7-6e54083504b8", "erase": false, "found": true, "before": "2027-01-06T06:55:42.061505Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": []}	{"order": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "payment_token": "[erased]"}, "joined": "01a2e9c7-6e97-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["notification.erasure_reported.v1", "notification.failed.v1", "notification.sent.v1", "payment.action_required.v1", "payment.captured.v1", "payment.charged_back.v1", "payment.declined.v1", "payment.erasure_reported.v1", "payment.refunded.v1", "payment.voided.v1"], "received": {}, "upcoming": [], "unfinished": []}, "payment": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}, "notification": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]"}, "joined": "01a2e9c7-7397-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.confirmed.v1", "payment.refund_owed.v1", "payment.refund_settled.v1", "payment.refunded.v1"], "received": {}, "upcoming": [], "unfinished": []}}	[]	2027-01-06 06:55:39.383427+00
+01a2e9c8-d2ff-74d4-ad4f-192d52006898	0	0	paid	0	admin	2027-01-06 06:56:22.270796+00	\N	2027-01-06 06:56:23.946763+00	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	{"last": false, "after": "00000000-0000-0000-0000-000000000000", "erase": false, "found": false, "before": "2027-01-06T06:56:22.270796Z", "fields": {"email": "[erased]"}, "subjects": []}	{"order": null, "payment": null, "notification": null}	["order: DeadlockDetectedError: deadlock detected"]	\N
 \.
 
 
@@ -860,19 +866,29 @@ COPY public.chassis_erasures (id, partition, version, user_id, round, requested_
 --
 
 COPY public.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-05 22:32:45.247134+00
-0002_retry_state	\N	2027-01-05 22:32:45.247134+00
-0003_effect_scheduling	\N	2027-01-05 22:32:45.247134+00
-0004_relay_recovery	\N	2027-01-05 22:32:45.247134+00
-0005_migration_files	\N	2027-01-05 22:32:45.247134+00
-0006_erasures	\N	2027-01-05 22:32:45.247134+00
-0007_sidecar_origin	\N	2027-01-05 22:32:45.247134+00
-0008_superseded_dead_letters	\N	2027-01-05 22:32:45.247134+00
-0009_migration_fingerprints	\N	2027-01-05 22:32:45.247134+00
-0010_erased_copies	\N	2027-01-05 22:32:45.247134+00
-0011_carried_rows	\N	2027-01-05 22:32:45.247134+00
-0012_subscriptions	\N	2027-01-05 22:32:45.247134+00
-0013_late_events	\N	2027-01-05 22:32:45.247134+00
+0001_retention	\N	2027-01-06 06:54:51.031265+00
+0002_retry_state	\N	2027-01-06 06:54:51.031265+00
+0003_effect_scheduling	\N	2027-01-06 06:54:51.031265+00
+0004_relay_recovery	\N	2027-01-06 06:54:51.031265+00
+0005_migration_files	\N	2027-01-06 06:54:51.031265+00
+0006_erasures	\N	2027-01-06 06:54:51.031265+00
+0007_sidecar_origin	\N	2027-01-06 06:54:51.031265+00
+0008_superseded_dead_letters	\N	2027-01-06 06:54:51.031265+00
+0009_migration_fingerprints	\N	2027-01-06 06:54:51.031265+00
+0010_erased_copies	\N	2027-01-06 06:54:51.031265+00
+0011_carried_rows	\N	2027-01-06 06:54:51.031265+00
+0012_subscriptions	\N	2027-01-06 06:54:51.031265+00
+0013_late_events	\N	2027-01-06 06:54:51.031265+00
+0014_one_state	0004_relay_recovery	2027-01-06 06:54:51.031265+00
+0015_contracts	\N	2027-01-06 06:54:51.031265+00
+\.
+
+
+--
+-- Data for Name: chassis_new_fields; Type: TABLE DATA; Schema: public; Owner: order_owner
+--
+
+COPY public.chassis_new_fields (field) FROM stdin;
 \.
 
 
@@ -890,16 +906,16 @@ COPY public.chassis_recovery (id, lost_at, cursor) FROM stdin;
 --
 
 COPY public.chassis_subscriptions (type, since) FROM stdin;
-notification.erasure_reported.v1	2027-01-05 22:32:45.247134+00
-notification.failed.v1	2027-01-05 22:32:45.247134+00
-notification.sent.v1	2027-01-05 22:32:45.247134+00
-payment.action_required.v1	2027-01-05 22:32:45.247134+00
-payment.captured.v1	2027-01-05 22:32:45.247134+00
-payment.charged_back.v1	2027-01-05 22:32:45.247134+00
-payment.declined.v1	2027-01-05 22:32:45.247134+00
-payment.erasure_reported.v1	2027-01-05 22:32:45.247134+00
-payment.refunded.v1	2027-01-05 22:32:45.247134+00
-payment.voided.v1	2027-01-05 22:32:45.247134+00
+notification.erasure_reported.v1	2027-01-06 06:54:51.031265+00
+notification.failed.v1	2027-01-06 06:54:51.031265+00
+notification.sent.v1	2027-01-06 06:54:51.031265+00
+payment.action_required.v1	2027-01-06 06:54:51.031265+00
+payment.captured.v1	2027-01-06 06:54:51.031265+00
+payment.charged_back.v1	2027-01-06 06:54:51.031265+00
+payment.declined.v1	2027-01-06 06:54:51.031265+00
+payment.erasure_reported.v1	2027-01-06 06:54:51.031265+00
+payment.refunded.v1	2027-01-06 06:54:51.031265+00
+payment.voided.v1	2027-01-06 06:54:51.031265+00
 \.
 
 
@@ -916,7 +932,7 @@ COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, c
 --
 
 COPY public.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-05 22:33:26.433001+00	1
+1	2027-01-06 06:56:13.323307+00	1
 \.
 
 
@@ -925,68 +941,67 @@ COPY public.heartbeat (id, at, timeline) FROM stdin;
 --
 
 COPY public.idempotency (caller, route, key, command_id, request_hash, status, headers, body, seen, created_at) FROM stdin;
-	relay	marker	fa350bf0-a427-4a9e-84d7-bd72105609b1	\\x	\N	{}	\N	1	infinity
-paid	POST /orders	48f33b1c-534b-4fd7-95c8-17c892ebf625	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	\\x97e0d75587b426f9bee30f8b93f93f417595c2cbd80c0b950b6936b2e1b3e66f	202	{"location": "/orders/01a2e7fb-e879-77c6-9969-9bb4b9f3cb56", "content-type": "application/json"}	\\x7b226964223a2230316132653766622d653837392d373763362d393936392d396262346239663363623536222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33323a35352e3639303038355a227d	1	2027-01-05 22:32:55.690085+00
-declined	POST /orders	a3677e1c-b46a-4bf2-b4e7-eb8936aa7e8e	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	\\x40abbbd640443b83998a6348b10172296c2ceec4cd95f697f29475ee1c66ab80	202	{"location": "/orders/01a2e7fb-e8df-7120-a0f0-3a04d562e0f1", "content-type": "application/json"}	\\x7b226964223a2230316132653766622d653864662d373132302d613066302d336130346435363265306631222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33323a35352e3737363636325a227d	1	2027-01-05 22:32:55.776662+00
-unreachable	POST /orders	4dc0691e-9089-496f-81ec-50ba6a75b63b	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	\\xdc606a7ba8d6328edc7aac04ca86e12492f0a5562cd9d31af2a740fd4762d31a	202	{"location": "/orders/01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9", "content-type": "application/json"}	\\x7b226964223a2230316132653766622d653930312d373162622d623063372d326234643862346265636239222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33323a35352e3831343738345a227d	1	2027-01-05 22:32:55.814784+00
-voiding	POST /orders	930a9c27-09e4-4256-bad2-8ddd04752676	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	\\xbe1b722d3efec67dfbb856f9917ca4e79980a2a6d3a36b991d946f5fd39f14c3	202	{"location": "/orders/01a2e7fc-13b2-7066-9fee-dd1abc9db5aa", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d313362322d373036362d396665652d646431616263396462356161222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30362e3734313734355a227d	1	2027-01-05 22:33:06.741745+00
-voided	POST /orders	3cce881b-9bc9-468e-9fe6-1d4a6cefe6f1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	\\x4ad3f5158af07d618302d97edff162d0e305b5280c28f376c82834917f92e871	202	{"location": "/orders/01a2e7fb-e93a-7624-b315-8e5394f6daf7", "content-type": "application/json"}	\\x7b226964223a2230316132653766622d653933612d373632342d623331352d386535333934663664616637222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33323a35352e3838343737395a227d	1	2027-01-05 22:32:55.884779+00
-admin	POST /erasures	complete	01a2e7fb-ee6c-739e-85f4-c85215ec6860	\\x9c88eeb36267e44e6f0d983624f78dc31dc2793778ab725bb6360cecf95e8594	202	{"location": "/erasures/01a2e7fb-ee71-7184-980f-5e71249922cc", "content-type": "application/json"}	\\x7b226964223a2230316132653766622d656537312d373138342d393830662d356537313234393932326363222c2275736572223a22726566756e646564222c22737461747573223a2270656e64696e67222c22666f756e64223a6e756c6c2c227761726e696e67223a6e756c6c2c226861735f7361676173223a747275652c227365727669636573223a5b226e6f74696669636174696f6e222c226f72646572222c227061796d656e74225d2c2277616974696e675f666f72223a5b226e6f74696669636174696f6e3a20697473207265706f7274222c226f726465723a20697473207265706f7274222c227061796d656e743a20697473207265706f7274225d2c227265717565737465645f6279223a2261646d696e222c227265717565737465645f6174223a22323032372d30312d30355432323a33323a35372e3139373233325a222c22636f6d706c657465645f6174223a6e756c6c7d	1	2027-01-05 22:32:57.197232+00
-refunded	POST /orders	0876a9db-e2e9-4509-be2b-2c082d0c3229	01a2e7fb-e920-706d-8d3e-8f166da98048	\\xef2431ca8a9aff56628100ee99fef79375da1c4c59bad0ae23ffb5cd7b7391fa	202	{"location": "/orders/01a2e7fb-e920-706d-8d3e-8f166da98048", "x-erased": "true", "content-type": "application/json"}	\\x7b226964223a2230316132653766622d653932302d373036642d386433652d386631363664613938303438222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33323a35352e3834313533365a227d	1	2027-01-05 22:32:55.841536+00
-authenticated	POST /orders	c3f94586-2aa1-4e0d-90d4-5212212def78	01a2e7fc-0c25-73f1-94ad-95481246f716	\\x9e9f93c3ecf6ca0dcb74ed9578894886f45e5946974a49dfe77e1b311092b8a0	202	{"location": "/orders/01a2e7fc-0c25-73f1-94ad-95481246f716", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d306332352d373366312d393461642d393534383132343666373136222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30342e3830393037345a227d	1	2027-01-05 22:33:04.809074+00
-authenticating	POST /orders	cc80525a-4758-4644-a707-9eac1bb382c5	01a2e7fc-0c3b-77cf-9632-0919abcc8610	\\xc9315c2034ccfcc6ce148699cb932f8c2a05d642d87c13641c38d4e511445fa6	202	{"location": "/orders/01a2e7fc-0c3b-77cf-9632-0919abcc8610", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d306333622d373763662d393633322d303931396162636338363130222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30342e3832383635365a227d	1	2027-01-05 22:33:04.828656+00
-awaiting-refund	POST /orders	d89a8725-f808-4686-9a12-d031ac62f223	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	\\xbd49cc97792d02d02785324afb117818656d5ca011c4cf1fb5a24e8753eb8ebd	202	{"location": "/orders/01a2e7fc-0c7f-751c-99b3-e7da71a368f0", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d306337662d373531632d393962332d653764613731613336386630222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30342e3839393732325a227d	1	2027-01-05 22:33:04.899722+00
-refunding	POST /orders	209260a8-41bd-4b0a-8dac-d2bb50404adf	01a2e7fc-1067-75a9-8bf2-fc013465df4e	\\xc8f7d5dcbafd4293b00a26a8214ba44c2944aca3af274dd852c88af0deb7a1a1	202	{"location": "/orders/01a2e7fc-1067-75a9-8bf2-fc013465df4e", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d313036372d373561392d386266322d666330313334363564663465222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30352e3839383130325a227d	1	2027-01-05 22:33:05.898102+00
-parked	POST /orders	02f4d6b8-e55b-4952-85ec-bba1478b8230	01a2e7fc-11a8-70f6-bb81-060ed9da6d67	\\x62dc0c6102acdc75b888b9cde92767f02845fc1034d9e687a2c1d5005121c35e	202	{"location": "/orders/01a2e7fc-11a8-70f6-bb81-060ed9da6d67", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d313161382d373066362d626238312d303630656439646136643637222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30362e3232333834355a227d	1	2027-01-05 22:33:06.223845+00
-charging	POST /orders	b161b002-b2d9-493d-8dfd-c19c2ddeb094	01a2e7fc-138e-716e-9f0f-174856e1afa5	\\x474d7a5c3008c6b691a21f324802c99f1cd43809cfb51f139490414f0d24bf7a	202	{"location": "/orders/01a2e7fc-138e-716e-9f0f-174856e1afa5", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d313338652d373136652d396630662d313734383536653161666135222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30362e3730353136305a227d	1	2027-01-05 22:33:06.70516+00
-unheard	POST /orders	bd759bd2-25d4-4ef4-a4f7-1bec7e35ab8d	01a2e7fc-2a5b-71db-9621-fdfaafa880ac	\\x5dc678a674363bcc5a6329c2b7b09b869bd0cb0de054f2913b1545ec8068dd84	202	{"location": "/orders/01a2e7fc-2a5b-71db-9621-fdfaafa880ac", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d326135622d373164622d393632312d666466616166613838306163222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a31322e3533393834375a227d	1	2027-01-05 22:33:12.539847+00
-overdue	POST /orders	542288f0-1774-4aab-91ea-73f7c0ab9da5	01a2e7fc-3679-76f1-b71f-c355f18f64bb	\\x082cc48552f63c7609bb715c348ebc699e3e8f9f869167d7da4bd805fb417bd3	202	{"location": "/orders/01a2e7fc-3679-76f1-b71f-c355f18f64bb", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d333637392d373666312d623731662d633335356631386636346262222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323032372d30312d30355432323a33353a34352e3638393935375a227d	1	2027-01-05 22:33:15.689957+00
-unpublished	POST /orders	5845dfe1-87a0-437f-8514-80ae1bcf2d36	01a2e7fc-5fc5-77bd-ae91-eb07d9c11392	\\xc8cd93031e3eff0abb2ed619e63ceb11a215cd855cfa0ff71ffc8a5ab817cf1d	202	{"location": "/orders/01a2e7fc-5fc5-77bd-ae91-eb07d9c11392", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d356663352d373762642d616539312d656230376439633131333932222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31325432323a33333a32362e3231393331365a227d	1	2027-01-05 22:33:26.219316+00
-admin	POST /erasures	pending	01a2e7fc-5fe2-74f0-adef-5c8e289383fe	\\xef1484ab1a82cad9c9dc6c075f586e222690bad70791442ee5663b8353f75f2d	202	{"location": "/erasures/01a2e7fc-5fec-76e9-b501-0fb500bce431", "content-type": "application/json"}	\\x7b226964223a2230316132653766632d356665632d373665392d623530312d306662353030626365343331222c2275736572223a2270616964222c22737461747573223a2270656e64696e67222c22666f756e64223a6e756c6c2c227761726e696e67223a6e756c6c2c226861735f7361676173223a747275652c227365727669636573223a5b226e6f74696669636174696f6e222c226f72646572222c227061796d656e74225d2c2277616974696e675f666f72223a5b226e6f74696669636174696f6e3a20697473207265706f7274222c226f726465723a20697473207265706f7274222c227061796d656e743a20697473207265706f7274225d2c227265717565737465645f6279223a2261646d696e222c227265717565737465645f6174223a22323032372d30312d30355432323a33333a32362e3234333134345a222c22636f6d706c657465645f6174223a6e756c6c7d	1	2027-01-05 22:33:26.243144+00
+paid	POST /orders	e267d558-41a8-472b-8d94-e04f9d715c15	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	\\x97e0d75587b426f9bee30f8b93f93f417595c2cbd80c0b950b6936b2e1b3e66f	202	{"location": "/orders/01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6", "content-type": "application/json"}	\\x7b226964223a2230316132653963372d663761382d373465642d623334332d653964336435613833326336222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a32362e3232313333365a227d	1	2027-01-06 06:55:26.221336+00
+declined	POST /orders	2f104b3c-39e1-4c54-91b1-77e92b7e8f40	01a2e9c7-f98a-702e-8881-e7dea3a6088d	\\x40abbbd640443b83998a6348b10172296c2ceec4cd95f697f29475ee1c66ab80	202	{"location": "/orders/01a2e9c7-f98a-702e-8881-e7dea3a6088d", "content-type": "application/json"}	\\x7b226964223a2230316132653963372d663938612d373032652d383838312d653764656133613630383864222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a32362e3630383636325a227d	1	2027-01-06 06:55:26.608662+00
+unreachable	POST /orders	7de39632-d159-4137-a695-e96eb953be64	01a2e9c7-fa36-7662-b07e-d8be0818339a	\\xdc606a7ba8d6328edc7aac04ca86e12492f0a5562cd9d31af2a740fd4762d31a	202	{"location": "/orders/01a2e9c7-fa36-7662-b07e-d8be0818339a", "content-type": "application/json"}	\\x7b226964223a2230316132653963372d666133362d373636322d623037652d643862653038313833333961222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a32362e3737363630365a227d	1	2027-01-06 06:55:26.776606+00
+voiding	POST /orders	a0c0a8df-6d65-46e2-95ba-444cdaccccbc	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	\\xbe1b722d3efec67dfbb856f9917ca4e79980a2a6d3a36b991d946f5fd39f14c3	202	{"location": "/orders/01a2e9c8-4eaf-71e2-b609-61d7348a8ddd", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d346561662d373165322d623630392d363164373334386138646464222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34382e3430383239345a227d	1	2027-01-06 06:55:48.408294+00
+voided	POST /orders	b986714b-ee06-4bc3-a864-1c95f632cfe1	01a2e9c7-fb66-748f-8cf1-672811abca8d	\\x4ad3f5158af07d618302d97edff162d0e305b5280c28f376c82834917f92e871	202	{"location": "/orders/01a2e9c7-fb66-748f-8cf1-672811abca8d", "content-type": "application/json"}	\\x7b226964223a2230316132653963372d666236362d373438662d386366312d363732383131616263613864222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a32372e3038323436365a227d	1	2027-01-06 06:55:27.082466+00
+admin	POST /erasures	complete	01a2e9c8-0aab-7390-a637-cf6e78b77632	\\x9c88eeb36267e44e6f0d983624f78dc31dc2793778ab725bb6360cecf95e8594	202	{"location": "/erasures/01a2e9c8-0ab4-72fc-ac30-f47628e95f43", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d306162342d373266632d616333302d663437363238653935663433222c2275736572223a22726566756e646564222c22737461747573223a2270656e64696e67222c22666f756e64223a6e756c6c2c227761726e696e67223a6e756c6c2c226861735f7361676173223a747275652c227365727669636573223a5b226e6f74696669636174696f6e222c226f72646572222c227061796d656e74225d2c2277616974696e675f666f72223a5b226e6f74696669636174696f6e3a20697473207265706f7274222c226f726465723a20697473207265706f7274222c227061796d656e743a20697473207265706f7274225d2c227265717565737465645f6279223a2261646d696e222c227265717565737465645f6174223a22323032372d30312d30365430363a35353a33302e3939343130395a222c22636f6d706c657465645f6174223a6e756c6c7d	1	2027-01-06 06:55:30.994109+00
+refunded	POST /orders	9038a9ab-1c3b-463c-8bdd-013b73feb8e1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	\\xef2431ca8a9aff56628100ee99fef79375da1c4c59bad0ae23ffb5cd7b7391fa	202	{"location": "/orders/01a2e9c7-fae9-736c-9ab7-6e54083504b8", "x-erased": "true", "content-type": "application/json"}	\\x7b226964223a2230316132653963372d666165392d373336632d396162372d366535343038333530346238222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a32362e3936323135335a227d	1	2027-01-06 06:55:26.962153+00
+authenticated	POST /orders	8e926501-ad2d-47bf-bed5-314ba2754a02	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	\\x9e9f93c3ecf6ca0dcb74ed9578894886f45e5946974a49dfe77e1b311092b8a0	202	{"location": "/orders/01a2e9c8-3e87-772a-ae5e-c3882346fcc9", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d336538372d373732612d616535652d633338383233343666636339222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34342e3237363333385a227d	1	2027-01-06 06:55:44.276338+00
+authenticating	POST /orders	4d850f3b-5647-4e24-bb87-e2e714445064	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	\\xc9315c2034ccfcc6ce148699cb932f8c2a05d642d87c13641c38d4e511445fa6	202	{"location": "/orders/01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d336565382d373139392d396234362d386133343635663361376636222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34342e3337353937375a227d	1	2027-01-06 06:55:44.375977+00
+awaiting-refund	POST /orders	697db5e6-051b-4c18-ba84-71985ed42387	01a2e9c8-3f47-744a-bdfd-96c10074c862	\\xbd49cc97792d02d02785324afb117818656d5ca011c4cf1fb5a24e8753eb8ebd	202	{"location": "/orders/01a2e9c8-3f47-744a-bdfd-96c10074c862", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d336634372d373434612d626466642d393663313030373463383632222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34342e3436313331305a227d	1	2027-01-06 06:55:44.46131+00
+refunding	POST /orders	ed813bd3-a9b7-42da-9a0e-dba5da488b4e	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	\\xc8f7d5dcbafd4293b00a26a8214ba44c2944aca3af274dd852c88af0deb7a1a1	202	{"location": "/orders/01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d343934372d373132612d393366632d316165316531646464396435222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34372e3031363234395a227d	1	2027-01-06 06:55:47.016249+00
+parked	POST /orders	3646352e-20ab-4414-a17c-97e0a3f40bbd	01a2e9c8-4af4-76e1-822c-dfda136efdc4	\\x62dc0c6102acdc75b888b9cde92767f02845fc1034d9e687a2c1d5005121c35e	202	{"location": "/orders/01a2e9c8-4af4-76e1-822c-dfda136efdc4", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d346166342d373665312d383232632d646664613133366566646334222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34372e3434363137335a227d	1	2027-01-06 06:55:47.446173+00
+charging	POST /orders	67ed8a00-45c4-411f-94b2-f67b35f057f0	01a2e9c8-4e58-72db-8aa3-180263cd9685	\\x474d7a5c3008c6b691a21f324802c99f1cd43809cfb51f139490414f0d24bf7a	202	{"location": "/orders/01a2e9c8-4e58-72db-8aa3-180263cd9685", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d346535382d373264622d386161332d313830323633636439363835222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34382e3331373732395a227d	1	2027-01-06 06:55:48.317729+00
+unheard	POST /orders	4a43dd48-5d57-4551-a29f-9759a53f7fde	01a2e9c8-69f3-7742-9ebf-818c52d75f70	\\x5dc678a674363bcc5a6329c2b7b09b869bd0cb0de054f2913b1545ec8068dd84	202	{"location": "/orders/01a2e9c8-69f3-7742-9ebf-818c52d75f70", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d363966332d373734322d396562662d383138633532643735663730222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35353a35352e3338313437325a227d	1	2027-01-06 06:55:55.381472+00
+overdue	POST /orders	8e28ad00-bc90-4cdc-a231-3c712765e376	01a2e9c8-a044-7116-8acc-23f85861b4ee	\\x082cc48552f63c7609bb715c348ebc699e3e8f9f869167d7da4bd805fb417bd3	202	{"location": "/orders/01a2e9c8-a044-7116-8acc-23f85861b4ee", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d613034342d373131362d386163632d323366383538363162346565222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323032372d30312d30365430363a35383a33392e3538383433385a227d	1	2027-01-06 06:56:09.588438+00
+unpublished	POST /orders	2f57aa64-4d45-46b9-a5dd-fb62019b78c4	01a2e9c8-d2c3-73fc-86df-9f47fe4fa87e	\\xc8cd93031e3eff0abb2ed619e63ceb11a215cd855cfa0ff71ffc8a5ab817cf1d	202	{"location": "/orders/01a2e9c8-d2c3-73fc-86df-9f47fe4fa87e", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d643263332d373366632d383664662d396634376665346661383765222c22737461747573223a2270656e64696e67222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c22657870697265735f6174223a22323132362d31322d31335430363a35363a32322e3232323230355a227d	1	2027-01-06 06:56:22.222205+00
+admin	POST /erasures	pending	01a2e9c8-d2fa-7620-9f22-73bd6ccb938f	\\xef1484ab1a82cad9c9dc6c075f586e222690bad70791442ee5663b8353f75f2d	202	{"location": "/erasures/01a2e9c8-d2ff-74d4-ad4f-192d52006898", "content-type": "application/json"}	\\x7b226964223a2230316132653963382d643266662d373464342d616434662d313932643532303036383938222c2275736572223a2270616964222c22737461747573223a2270656e64696e67222c22666f756e64223a6e756c6c2c227761726e696e67223a6e756c6c2c226861735f7361676173223a747275652c227365727669636573223a5b226e6f74696669636174696f6e222c226f72646572222c227061796d656e74225d2c2277616974696e675f666f72223a5b226e6f74696669636174696f6e3a20697473207265706f7274222c226f726465723a20697473207265706f7274222c227061796d656e743a20697473207265706f7274225d2c227265717565737465645f6279223a2261646d696e222c227265717565737465645f6174223a22323032372d30312d30365430363a35363a32322e3237303739365a222c22636f6d706c657465645f6174223a6e756c6c7d	1	2027-01-06 06:56:22.270796+00
 \.
 
 
 --
--- Data for Name: inbox_20270105; Type: TABLE DATA; Schema: public; Owner: order_owner
+-- Data for Name: inbox_20270106; Type: TABLE DATA; Schema: public; Owner: order_owner
 --
 
-COPY public.inbox_20270105 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
-01a2e7fb-e8c0-703f-8395-1962981949d8	1	payment	payment.captured.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	1	1	2027-01-05 22:32:55.986717+00
-01a2e7fb-e8e8-77d4-9c89-728cb213e9ee	2	payment	payment.declined.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	1	2027-01-05 22:32:56.052463+00
-01a2e7fb-e90b-7550-a393-12a7afc9f8d1	3	payment	payment.captured.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	1	2027-01-05 22:32:56.052463+00
-01a2e7fb-e92d-7361-b79b-35f2037d03e0	4	payment	payment.captured.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	1	2027-01-05 22:32:56.052463+00
-01a2e7fb-e97b-78ef-b97c-dd271aee5f23	5	payment	payment.voided.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	1	1	2027-01-05 22:32:56.149635+00
-01a2e7fb-e97b-7b1f-94b8-d801397b637d	6	notification	notification.sent.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	1	1	2027-01-05 22:32:56.323782+00
-01a2e7fb-e8c3-77b1-a753-6ad4e313094d	7	notification	notification.sent.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	1	1	2027-01-05 22:32:56.342635+00
-01a2e7fb-e8eb-781e-84b1-9d20d73de26c	8	notification	notification.sent.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	1	2027-01-05 22:32:56.47791+00
-01a2e7fb-e90e-7411-92b7-fcc1deb7bd84	9	notification	notification.failed.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	1	2027-01-05 22:32:56.47791+00
-01a2e7fb-e930-771d-be7e-71fede725b70	10	notification	notification.sent.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	1	2027-01-05 22:32:56.47791+00
-01a2e7fb-ea9f-7fb2-9557-adbb657d8166	11	notification	notification.sent.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	1	2027-01-05 22:32:56.511719+00
-01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8	12	payment	payment.refunded.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	2	1	2027-01-05 22:32:56.511719+00
-01a2e7fb-eaa1-7daf-9c94-5f5b529e896d	13	notification	notification.sent.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	1	2027-01-05 22:32:56.604152+00
-01a2e7fb-efea-74b5-a94c-38bbbe7aae2c	14	payment	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	1	1	2027-01-05 22:32:57.9273+00
-01a2e7fb-efea-7d34-bff5-1cd9d3d73f45	15	notification	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	1	1	2027-01-05 22:32:58.035403+00
-01a2e7fb-f7c4-77d5-9cf8-fbe470f02f3a	16	payment	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	2	1	2027-01-05 22:32:59.786639+00
-01a2e7fb-f7c4-780e-891e-ab047b67a034	17	notification	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	2	1	2027-01-05 22:32:59.81505+00
-01a2e7fb-fb30-7623-bc82-d77a25cb6846	18	notification	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	3	1	2027-01-05 22:33:00.664304+00
-01a2e7fb-fb30-766e-ab3c-a0571acf3f11	19	payment	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	3	1	2027-01-05 22:33:00.725309+00
-01a2e7fb-ffac-7aed-bef1-b8586d9b6ccd	20	payment	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	4	1	2027-01-05 22:33:01.76195+00
-01a2e7fb-ffac-7ea5-86db-45e282e6bf0f	21	notification	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	4	1	2027-01-05 22:33:01.785235+00
-01a2e7fc-02ef-759e-b52d-c5a9960df681	22	notification	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	5	1	2027-01-05 22:33:02.571767+00
-01a2e7fc-02ef-7827-9be9-f54e43c3baf4	23	payment	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	5	1	2027-01-05 22:33:02.598936+00
-01a2e7fc-06d7-7212-8b00-95d3e90df179	24	notification	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	6	1	2027-01-05 22:33:03.562453+00
-01a2e7fc-06d7-7800-868a-b30304107397	25	payment	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	6	1	2027-01-05 22:33:03.595032+00
-01a2e7fc-0ad7-76ae-8a88-c197b3e7cfcb	26	payment	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	7	1	2027-01-05 22:33:04.614281+00
-01a2e7fc-0ad7-7bb9-a1d2-467584033951	27	notification	notification.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	7	1	2027-01-05 22:33:04.646949+00
-01a2e7fc-0c2e-78d6-8c1b-4b7e2daa0d2d	28	payment	payment.action_required.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	1	1	2027-01-05 22:33:04.9566+00
-01a2e7fc-0c4f-7461-b84f-1da813d60835	29	payment	payment.action_required.v1	01a2e7fc-0c3b-77cf-9632-0919abcc8610	1	1	2027-01-05 22:33:05.060226+00
-01a2e7fc-0c8c-7220-a954-7ff278d36c0b	30	payment	payment.captured.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	1	2027-01-05 22:33:05.07891+00
-01a2e7fc-0c8f-7be0-a71d-aaa5e9fe066a	31	notification	notification.sent.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	1	2027-01-05 22:33:05.204402+00
-01a2e7fc-0dba-7dc6-b9cc-0c2e0a3992f7	32	payment	payment.captured.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	2	1	2027-01-05 22:33:05.457813+00
-01a2e7fc-0dbd-78d5-9c1f-22321330592a	33	notification	notification.sent.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	1	1	2027-01-05 22:33:05.617782+00
-01a2e7fc-0f5a-7e03-9d84-7491a6f7b384	34	notification	notification.sent.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	1	2027-01-05 22:33:05.851767+00
-01a2e7fc-1073-7793-bc32-a10201e91a6c	35	payment	payment.captured.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	1	1	2027-01-05 22:33:05.998197+00
-01a2e7fc-1076-767a-9822-3f94973e1628	36	notification	notification.sent.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	1	1	2027-01-05 22:33:06.066208+00
+COPY public.inbox_20270106 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
+01a2e9c7-f893-7fa1-8b75-aafb0aadbd0e	1	payment	payment.captured.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	1	1	2027-01-06 06:55:28.086718+00
+01a2e9c7-f9a8-744a-9daf-0c9c23523ede	2	payment	payment.declined.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	1	2027-01-06 06:55:28.345088+00
+01a2e9c7-fa55-7ea9-bc9a-b365a964af42	3	payment	payment.captured.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	1	1	2027-01-06 06:55:28.345088+00
+01a2e9c7-fb0c-7887-aab9-59a30ae67257	4	payment	payment.captured.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	1	2027-01-06 06:55:28.541885+00
+01a2e9c7-fc32-7a45-9779-c633e0900518	5	payment	payment.voided.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	1	1	2027-01-06 06:55:28.541885+00
+01a2e9c7-fc32-71ec-a623-00e892b3e94a	6	notification	notification.sent.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	1	1	2027-01-06 06:55:28.891337+00
+01a2e9c7-f9ab-7d67-b688-688edc7afb0b	7	notification	notification.sent.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	1	2027-01-06 06:55:29.181255+00
+01a2e9c7-f896-774c-bcaa-58452ac76a53	8	notification	notification.sent.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	1	1	2027-01-06 06:55:29.181255+00
+01a2e9c7-fa58-7d0c-89ad-23ebbb912460	9	notification	notification.failed.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	1	1	2027-01-06 06:55:29.181255+00
+01a2e9c7-fb0f-7b82-9bdd-33f5f19953fc	10	notification	notification.sent.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	1	2027-01-06 06:55:29.181255+00
+01a2e9c8-02fc-77ec-936c-6dec5f8aaef5	11	notification	notification.sent.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	1	2027-01-06 06:55:29.547398+00
+01a2e9c8-02fc-7792-ae34-bc26f7b66d3f	12	payment	payment.refunded.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	2	1	2027-01-06 06:55:29.62038+00
+01a2e9c8-02fe-7511-b343-567e85f08a57	13	notification	notification.sent.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	1	2027-01-06 06:55:29.793383+00
+01a2e9c8-0e27-70be-aa39-495e307a64db	14	payment	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	1	1	2027-01-06 06:55:32.443234+00
+01a2e9c8-0e27-7c83-8934-a8102f3392b2	15	notification	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	1	1	2027-01-06 06:55:32.608964+00
+01a2e9c8-1565-72cc-801a-3ae2666fcb68	16	notification	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	2	1	2027-01-06 06:55:34.118214+00
+01a2e9c8-1565-7b87-931d-72d7dc705927	17	payment	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	2	1	2027-01-06 06:55:34.236656+00
+01a2e9c8-1c96-74c1-9027-a337996b8204	18	payment	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	3	1	2027-01-06 06:55:35.962907+00
+01a2e9c8-1c96-73dc-be47-6545c01520e5	19	notification	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	3	1	2027-01-06 06:55:35.984302+00
+01a2e9c8-2473-7674-9324-f7431a47726a	20	payment	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	4	1	2027-01-06 06:55:37.785941+00
+01a2e9c8-2473-7344-9d34-55c4dee2a7a4	21	notification	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	4	1	2027-01-06 06:55:37.920507+00
+01a2e9c8-2cab-7f46-9e39-63f3adb61c16	22	notification	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	5	1	2027-01-06 06:55:40.085666+00
+01a2e9c8-2cab-7ca7-af3a-7aecc7e7a452	23	payment	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	5	1	2027-01-06 06:55:40.122397+00
+01a2e9c8-344a-78db-ab1e-335a93d7c886	24	payment	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	6	1	2027-01-06 06:55:41.919904+00
+01a2e9c8-344a-7244-aa44-328200eef5f6	25	notification	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	6	1	2027-01-06 06:55:42.061505+00
+01a2e9c8-3bc1-7fa7-bf88-81aab3f3c876	26	notification	notification.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	7	1	2027-01-06 06:55:43.914176+00
+01a2e9c8-3bc1-7eba-9948-d0af1f558a42	27	payment	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	7	1	2027-01-06 06:55:44.097703+00
+01a2e9c8-3ead-7f1f-b9a2-e3708dfff8bc	28	payment	payment.action_required.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	1	2027-01-06 06:55:44.594984+00
+01a2e9c8-3f1c-7a38-9c88-35c1f81c2eff	29	payment	payment.action_required.v1	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	1	1	2027-01-06 06:55:44.825495+00
+01a2e9c8-3f67-7ceb-8fa9-e2b94254e93a	30	payment	payment.captured.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	1	2027-01-06 06:55:44.91489+00
+01a2e9c8-3f6a-7ed6-b1aa-2f545de686a0	31	notification	notification.sent.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	1	2027-01-06 06:55:45.191723+00
+01a2e9c8-438c-774a-b39d-34ecd4906ea5	32	payment	payment.captured.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	2	1	2027-01-06 06:55:46.345266+00
+01a2e9c8-438f-752e-a1db-5b05812caf5f	33	notification	notification.sent.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	1	2027-01-06 06:55:46.58756+00
+01a2e9c8-47c9-77b2-b9b4-6acb6fa1e261	34	notification	notification.sent.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	1	2027-01-06 06:55:46.847311+00
+01a2e9c8-494d-7de4-8c88-eca99c2c59fd	35	payment	payment.captured.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	1	2027-01-06 06:55:47.196986+00
+01a2e9c8-4950-7558-80c6-6ef137d9711e	36	notification	notification.sent.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	1	2027-01-06 06:55:47.446417+00
 \.
 
 
@@ -1011,7 +1026,7 @@ COPY public.invalidations (cache, key, version, created_at) FROM stdin;
 --
 
 COPY public.members (name, available, since, expires_at) FROM stdin;
-vm:8200	t	2027-01-05 22:33:16.373467+00	2027-01-05 22:33:27.364571+00
+vm:8200	t	2027-01-06 06:56:09.38755+00	2027-01-06 06:56:21.363563+00
 \.
 
 
@@ -1020,64 +1035,63 @@ vm:8200	t	2027-01-05 22:33:16.373467+00	2027-01-05 22:33:27.364571+00
 --
 
 COPY public.orders (id, partition, version, customer, email, status, reason, items, total_cents, currency, created_at, expires_at, action, action_required_at, cancelled_by) FROM stdin;
-01a2e7fb-e93a-7624-b315-8e5394f6daf7	3	2	voided	voided@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:32:55.884779+00	2126-12-12 22:32:55.884779+00	\N	\N	\N
-01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	2	2	paid	paid@mail.example	confirmed	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:32:55.690085+00	2126-12-12 22:32:55.690085+00	\N	\N	\N
-01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	2	unreachable	refused@mail.example	confirmed	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:32:55.814784+00	2126-12-12 22:32:55.814784+00	\N	\N	\N
-01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	2	declined	declined@mail.example	cancelled	payment_declined	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:32:55.776662+00	2126-12-12 22:32:55.776662+00	\N	\N	\N
-01a2e7fb-e920-706d-8d3e-8f166da98048	0	3	refunded	[erased]	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:32:55.841536+00	2126-12-12 22:32:55.841536+00	\N	\N	\N
-01a2e7fc-0c3b-77cf-9632-0919abcc8610	0	1	authenticating	authenticating@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:04.828656+00	2126-12-12 22:33:04.828656+00	{"url": "http://localhost:8191/bank/ch_eb6f779c622b33a304943c48", "client_secret": null}	2027-01-05 22:33:05.060226+00	\N
-01a2e7fc-0c25-73f1-94ad-95481246f716	2	2	authenticated	authenticated@mail.example	confirmed	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:04.809074+00	2126-12-12 22:33:04.809074+00	\N	2027-01-05 22:33:04.9566+00	\N
-01a2e7fc-0c7f-751c-99b3-e7da71a368f0	0	3	awaiting-refund	awaiting-refund@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:04.899722+00	2126-12-12 22:33:04.899722+00	\N	\N	\N
-01a2e7fc-11a8-70f6-bb81-060ed9da6d67	3	1	parked	parked@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:06.223845+00	2126-12-12 22:33:06.223845+00	\N	\N	\N
-01a2e7fc-138e-716e-9f0f-174856e1afa5	1	1	charging	charging@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:06.70516+00	2126-12-12 22:33:06.70516+00	\N	\N	\N
-01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	2	2	voiding	voiding@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:06.741745+00	2126-12-12 22:33:06.741745+00	\N	\N	\N
-01a2e7fc-1067-75a9-8bf2-fc013465df4e	2	3	refunding	refunding@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:05.898102+00	2126-12-12 22:33:05.898102+00	\N	\N	\N
-01a2e7fc-2a5b-71db-9621-fdfaafa880ac	0	1	unheard	unheard@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:12.539847+00	2126-12-12 22:33:12.539847+00	\N	\N	\N
-01a2e7fc-3679-76f1-b71f-c355f18f64bb	3	1	overdue	overdue@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:15.689957+00	2027-01-05 22:35:45.689957+00	\N	\N	\N
-01a2e7fc-5fc5-77bd-ae91-eb07d9c11392	2	1	unpublished	unpublished@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-05 22:33:26.219316+00	2126-12-12 22:33:26.219316+00	\N	\N	\N
+01a2e9c7-fb66-748f-8cf1-672811abca8d	1	2	voided	voided@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:27.082466+00	2126-12-13 06:55:27.082466+00	\N	\N	\N
+01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	2	2	paid	paid@mail.example	confirmed	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:26.221336+00	2126-12-13 06:55:26.221336+00	\N	\N	\N
+01a2e9c7-fa36-7662-b07e-d8be0818339a	2	2	unreachable	refused@mail.example	confirmed	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:26.776606+00	2126-12-13 06:55:26.776606+00	\N	\N	\N
+01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	2	declined	declined@mail.example	cancelled	payment_declined	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:26.608662+00	2126-12-13 06:55:26.608662+00	\N	\N	\N
+01a2e9c7-fae9-736c-9ab7-6e54083504b8	0	3	refunded	[erased]	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:26.962153+00	2126-12-13 06:55:26.962153+00	\N	\N	\N
+01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	2	1	authenticating	authenticating@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:44.375977+00	2126-12-13 06:55:44.375977+00	{"url": "http://localhost:8191/bank/ch_f92b2d81b67bd5b0310ac9c5", "client_secret": null}	2027-01-06 06:55:44.825495+00	\N
+01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	2	authenticated	authenticated@mail.example	confirmed	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:44.276338+00	2126-12-13 06:55:44.276338+00	\N	2027-01-06 06:55:44.594984+00	\N
+01a2e9c8-3f47-744a-bdfd-96c10074c862	2	3	awaiting-refund	awaiting-refund@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:44.46131+00	2126-12-13 06:55:44.46131+00	\N	\N	\N
+01a2e9c8-4af4-76e1-822c-dfda136efdc4	0	1	parked	parked@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:47.446173+00	2126-12-13 06:55:47.446173+00	\N	\N	\N
+01a2e9c8-4e58-72db-8aa3-180263cd9685	1	1	charging	charging@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:48.317729+00	2126-12-13 06:55:48.317729+00	\N	\N	\N
+01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	1	2	voiding	voiding@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:48.408294+00	2126-12-13 06:55:48.408294+00	\N	\N	\N
+01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	3	refunding	refunding@mail.example	cancelled	customer_request	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:47.016249+00	2126-12-13 06:55:47.016249+00	\N	\N	\N
+01a2e9c8-69f3-7742-9ebf-818c52d75f70	0	1	unheard	unheard@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:55:55.381472+00	2126-12-13 06:55:55.381472+00	\N	\N	\N
+01a2e9c8-a044-7116-8acc-23f85861b4ee	2	1	overdue	overdue@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:56:09.588438+00	2027-01-06 06:58:39.588438+00	\N	\N	\N
+01a2e9c8-d2c3-73fc-86df-9f47fe4fa87e	2	1	unpublished	unpublished@mail.example	pending	\N	[{"sku": "ticket", "quantity": 1, "unit_price_cents": 4500}]	4500	EUR	2027-01-06 06:56:22.222205+00	2126-12-13 06:56:22.222205+00	\N	\N	\N
 \.
 
 
 --
--- Data for Name: outbox_20270105; Type: TABLE DATA; Schema: public; Owner: order_owner
+-- Data for Name: outbox_20270106; Type: TABLE DATA; Schema: public; Owner: order_owner
 --
 
-COPY public.outbox_20270105 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
-01a2e7fb-e8be-70b2-b4c4-60813a65f1bb	1	2	order.placed.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	1	{"email": "paid@mail.example", "currency": "EUR", "customer": "paid", "expires_at": "2126-12-12T22:32:55.690085Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fb-e878-77a9-a962-74c10fdc8cd9	\N	\N	2027-01-05 22:32:55.690085+00	2027-01-05 22:32:55.690085+00	f
-01a2e7fb-e8e6-738d-a865-b502fa4c113a	2	1	order.placed.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	{"email": "declined@mail.example", "currency": "EUR", "customer": "declined", "expires_at": "2126-12-12T22:32:55.776662Z", "total_cents": 4500, "payment_token": "tok_declined"}	01a2e7fb-e8de-7372-ad5f-dfe99dec49ac	\N	\N	2027-01-05 22:32:55.776662+00	2027-01-05 22:32:55.776662+00	f
-01a2e7fb-e909-704c-acbe-10b1face8547	3	1	order.placed.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	{"email": "refused@mail.example", "currency": "EUR", "customer": "unreachable", "expires_at": "2126-12-12T22:32:55.814784Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fb-e901-71bb-b0c7-2b4cecff1a6e	\N	\N	2027-01-05 22:32:55.814784+00	2027-01-05 22:32:55.814784+00	f
-01a2e7fb-e955-759f-8007-2ea9d6f0cd51	5	3	order.placed.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	1	{"email": "voided@mail.example", "currency": "EUR", "customer": "voided", "expires_at": "2126-12-12T22:32:55.884779Z", "total_cents": 4500, "payment_token": "tok_slow"}	01a2e7fb-e93a-7624-b315-8e523a32e99d	\N	\N	2027-01-05 22:32:55.884779+00	2027-01-05 22:32:55.884779+00	f
-01a2e7fb-e979-723d-a8d3-0998647a9426	6	3	order.cancelled.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	2	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "voided", "total_cents": 4500}	01a2e7fb-e973-7275-85a3-6dae9d004e42	\N	\N	2027-01-05 22:32:55.927999+00	2027-01-05 22:32:55.927999+00	f
-01a2e7fb-e8c1-778c-8a8f-9e38b5f7ef53	7	2	order.confirmed.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	2	{"email": "paid@mail.example", "currency": "EUR", "customer": "paid", "total_cents": 4500}	01a2e7fb-e878-77a9-a962-74c10fdc8cd9	01a2e7fb-e8c0-703f-8395-1962981949d8	\N	2027-01-05 22:32:55.986717+00	2027-01-05 22:32:55.986717+00	f
-01a2e7fb-e8e9-7009-85d4-7c6ab1eab5bd	8	1	order.cancelled.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	2	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "customer": "declined", "total_cents": 4500}	01a2e7fb-e8de-7372-ad5f-dfe99dec49ac	01a2e7fb-e8e8-77d4-9c89-728cb213e9ee	\N	2027-01-05 22:32:56.052463+00	2027-01-05 22:32:56.052463+00	f
-01a2e7fb-e90c-7ca8-8e15-6459648ec89a	9	1	order.confirmed.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	2	{"email": "refused@mail.example", "currency": "EUR", "customer": "unreachable", "total_cents": 4500}	01a2e7fb-e901-71bb-b0c7-2b4cecff1a6e	01a2e7fb-e90b-7550-a393-12a7afc9f8d1	\N	2027-01-05 22:32:56.052463+00	2027-01-05 22:32:56.052463+00	f
-01a2e7fb-efe9-7525-a659-31e5fa176d84	12	0	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	1	{"last": false, "user": "refunded", "after": "00000000-0000-0000-0000-000000000000", "erase": false, "round": 1, "since": "01a2c915-c735-0000-0000-000000000000", "before": "2027-01-05T22:32:57.197232Z", "fields": {"email": "[erased]"}, "subjects": []}	01a2e7fb-ef23-7524-95c1-26b3a0e375ab	\N	\N	2027-01-05 22:32:57.387421+00	2027-01-05 22:32:57.387421+00	f
-01a2e7fb-f7c3-7776-af6e-1161f0ccbab0	13	0	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	2	{"last": false, "user": "refunded", "after": "00000000-0000-0000-0000-000000000000", "erase": false, "round": 2, "since": "01a2c915-cf23-0000-0000-000000000000", "before": "2027-01-05T22:32:58.035403Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": []}	01a2e7fb-f6f1-718b-9ae0-2fa7be1bd450	\N	\N	2027-01-05 22:32:59.378157+00	2027-01-05 22:32:59.378157+00	f
-01a2e7fb-fb2f-76bd-a1e9-b3faf28554b7	14	0	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	3	{"last": false, "user": "refunded", "after": "01a2e7fb-e920-706d-8d3e-8f166da98048", "erase": false, "round": 3, "since": "01a2c915-d2e2-0000-0000-000000000000", "before": "2027-01-05T22:32:59.815050Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e7fb-e920-706d-8d3e-8f166da98048"]}	01a2e7fb-fadb-77b9-97f9-a60ed321bc16	\N	\N	2027-01-05 22:33:00.383211+00	2027-01-05 22:33:00.383211+00	f
-01a2e7fb-ffab-75bc-af90-32ef31a71445	15	0	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	4	{"last": false, "user": "refunded", "after": "01a2e7fb-e920-706d-8d3e-8f166da98048", "erase": false, "round": 4, "since": "01a2c915-d71e-0000-0000-000000000000", "before": "2027-01-05T22:32:59.815050Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e7fb-e920-706d-8d3e-8f166da98048", "85fc6e90-60ec-5de0-b0eb-c69cf0dca033", "cc54272a-9746-5973-b897-7d7a2a8710c9", "e6eef7c3-b049-573a-bedd-9d9cc6a6afe9"]}	01a2e7fb-febf-767b-aa84-9f78bee2de64	\N	\N	2027-01-05 22:33:01.376339+00	2027-01-05 22:33:01.376339+00	f
-01a2e7fb-e92b-76b5-a7fa-6d450d22a24b	4	0	order.placed.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "expires_at": "2126-12-12T22:32:55.841536Z", "total_cents": 4500, "payment_token": "[erased]"}	01a2e7fb-e91f-774f-87f3-6dcabd65b39a	\N	\N	2027-01-05 22:32:55.841536+00	2027-01-05 22:32:55.841536+00	f
-01a2e7fb-e92e-7541-925d-501524fe33de	10	0	order.confirmed.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "total_cents": 4500}	01a2e7fb-e91f-774f-87f3-6dcabd65b39a	01a2e7fb-e92d-7361-b79b-35f2037d03e0	\N	2027-01-05 22:32:56.052463+00	2027-01-05 22:32:56.052463+00	f
-01a2e7fb-ea9d-7709-9a28-16b63b813eb9	11	0	order.cancelled.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	3	{"email": "[erased]", "reason": "customer_request", "currency": "EUR", "customer": "refunded", "total_cents": 4500}	01a2e7fb-ea87-77b0-8d77-917dafdd1525	\N	\N	2027-01-05 22:32:56.200944+00	2027-01-05 22:32:56.200944+00	f
-01a2e7fc-0c2c-7060-b6c8-563e1b4cdfbd	19	2	order.placed.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	1	{"email": "authenticated@mail.example", "currency": "EUR", "customer": "authenticated", "expires_at": "2126-12-12T22:33:04.809074Z", "total_cents": 4500, "payment_token": "tok_3ds"}	01a2e7fc-0c25-73f1-94ad-9547f80c1347	\N	\N	2027-01-05 22:33:04.809074+00	2027-01-05 22:33:04.809074+00	f
-01a2e7fc-0c4d-70bf-b456-73daeeb645a1	20	0	order.placed.v1	01a2e7fc-0c3b-77cf-9632-0919abcc8610	1	{"email": "authenticating@mail.example", "currency": "EUR", "customer": "authenticating", "expires_at": "2126-12-12T22:33:04.828656Z", "total_cents": 4500, "payment_token": "tok_3ds"}	01a2e7fc-0c3b-77cf-9632-09186a7ee255	\N	\N	2027-01-05 22:33:04.828656+00	2027-01-05 22:33:04.828656+00	f
-01a2e7fc-0c8a-7081-b45e-5f70090bce70	21	0	order.placed.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	{"email": "awaiting-refund@mail.example", "currency": "EUR", "customer": "awaiting-refund", "expires_at": "2126-12-12T22:33:04.899722Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-0c7e-7029-adfa-2bce5b83a791	\N	\N	2027-01-05 22:33:04.899722+00	2027-01-05 22:33:04.899722+00	f
-01a2e7fc-0f58-737f-a05c-6a7f2ab50904	24	0	order.cancelled.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	3	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "awaiting-refund", "total_cents": 4500}	01a2e7fc-0f4e-774b-a60f-c5ab926ba7fb	\N	\N	2027-01-05 22:33:05.615579+00	2027-01-05 22:33:05.615579+00	f
-01a2e7fc-02ee-77d5-b3d7-f33a6bba37b6	16	0	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	5	{"last": false, "user": "refunded", "after": "01a2e7fb-e920-706d-8d3e-8f166da98048", "erase": true, "round": 5, "since": "01a2c915-daac-0000-0000-000000000000", "before": "2027-01-05T22:32:59.815050Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e7fb-e920-706d-8d3e-8f166da98048", "85fc6e90-60ec-5de0-b0eb-c69cf0dca033", "cc54272a-9746-5973-b897-7d7a2a8710c9", "e6eef7c3-b049-573a-bedd-9d9cc6a6afe9"]}	01a2e7fc-02a5-7354-ae5e-b6434fc1a1b1	\N	\N	2027-01-05 22:33:02.374393+00	2027-01-05 22:33:02.374393+00	f
-01a2e7fc-06d6-703a-a6fb-3d72ff253f4d	17	0	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	6	{"last": false, "user": "refunded", "after": "01a2e7fb-e920-706d-8d3e-8f166da98048", "erase": true, "round": 6, "since": "01a2c915-de9d-0000-0000-000000000000", "before": "2027-01-05T22:32:59.815050Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e7fb-e920-706d-8d3e-8f166da98048", "85fc6e90-60ec-5de0-b0eb-c69cf0dca033", "cc54272a-9746-5973-b897-7d7a2a8710c9", "e6eef7c3-b049-573a-bedd-9d9cc6a6afe9"]}	01a2e7fc-0691-70ed-9d79-2141fd7fe576	\N	\N	2027-01-05 22:33:03.379272+00	2027-01-05 22:33:03.379272+00	f
-01a2e7fc-0ad6-766e-b2e4-528e8ace37bf	18	0	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	7	{"last": true, "user": "refunded", "after": "01a2e7fb-e920-706d-8d3e-8f166da98048", "erase": false, "round": 7, "since": "01a2c915-e283-0000-0000-000000000000", "before": "2027-01-05T22:33:03.595032Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": []}	01a2e7fc-0a75-761b-a5d6-5e5e27bc9f86	\N	\N	2027-01-05 22:33:04.374421+00	2027-01-05 22:33:04.374421+00	f
-01a2e7fc-0c8d-7c4f-9da6-261d4a1fa209	22	0	order.confirmed.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	2	{"email": "awaiting-refund@mail.example", "currency": "EUR", "customer": "awaiting-refund", "total_cents": 4500}	01a2e7fc-0c7e-7029-adfa-2bce5b83a791	01a2e7fc-0c8c-7220-a954-7ff278d36c0b	\N	2027-01-05 22:33:05.07891+00	2027-01-05 22:33:05.07891+00	f
-01a2e7fc-0dbb-7777-9678-37e3a12e7ca2	23	2	order.confirmed.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	2	{"email": "authenticated@mail.example", "currency": "EUR", "customer": "authenticated", "total_cents": 4500}	01a2e7fc-0dce-73c1-b785-d1a5dbf4527e	01a2e7fc-0dba-7dc6-b9cc-0c2e0a3992f7	\N	2027-01-05 22:33:05.457813+00	2027-01-05 22:33:05.457813+00	f
-01a2e7fc-1074-70de-ae45-b2898dfa20d2	26	2	order.confirmed.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	2	{"email": "refunding@mail.example", "currency": "EUR", "customer": "refunding", "total_cents": 4500}	01a2e7fc-1066-709c-a7a3-8ca6ceb7a424	01a2e7fc-1073-7793-bc32-a10201e91a6c	\N	2027-01-05 22:33:05.998197+00	2027-01-05 22:33:05.998197+00	f
-01a2e7fc-1071-7002-b9e3-7af774fa52e4	25	2	order.placed.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	1	{"email": "refunding@mail.example", "currency": "EUR", "customer": "refunding", "expires_at": "2126-12-12T22:33:05.898102Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-1066-709c-a7a3-8ca6ceb7a424	\N	\N	2027-01-05 22:33:05.898102+00	2027-01-05 22:33:05.898102+00	f
-01a2e7fc-11b4-741a-814b-4a9093fd947b	27	3	order.placed.v1	01a2e7fc-11a8-70f6-bb81-060ed9da6d67	1	{"email": "parked@mail.example", "currency": "EUR", "customer": "parked", "expires_at": "2126-12-12T22:33:06.223845Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-11a7-7169-8fbe-a264e018c081	\N	\N	2027-01-05 22:33:06.223845+00	2027-01-05 22:33:06.223845+00	f
-01a2e7fc-1397-76f3-b714-b37692bd7161	28	1	order.placed.v1	01a2e7fc-138e-716e-9f0f-174856e1afa5	1	{"email": "charging@mail.example", "currency": "EUR", "customer": "charging", "expires_at": "2126-12-12T22:33:06.705160Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-138a-7611-9245-f24e4c25c8d5	\N	\N	2027-01-05 22:33:06.70516+00	2027-01-05 22:33:06.70516+00	f
-01a2e7fc-13bc-701d-9d49-112c1a831bb8	29	2	order.placed.v1	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	1	{"email": "voiding@mail.example", "currency": "EUR", "customer": "voiding", "expires_at": "2126-12-12T22:33:06.741745Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-13b1-747a-8b65-26e4b96496c7	\N	\N	2027-01-05 22:33:06.741745+00	2027-01-05 22:33:06.741745+00	f
-01a2e7fc-1412-751d-9f23-76f4fc6ba4e2	30	2	order.cancelled.v1	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	2	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "voiding", "total_cents": 4500}	01a2e7fc-1407-77d8-85c8-8bbd20be90a8	\N	\N	2027-01-05 22:33:06.824445+00	2027-01-05 22:33:06.824445+00	f
-01a2e7fc-1441-7670-8913-4b69e7be9380	31	2	order.cancelled.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	3	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "refunding", "total_cents": 4500}	01a2e7fc-143b-772c-8cae-b477b767c2e9	\N	\N	2027-01-05 22:33:06.876374+00	2027-01-05 22:33:06.876374+00	f
-01a2e7fc-2a60-731e-a799-1fe81d772c85	32	0	order.placed.v1	01a2e7fc-2a5b-71db-9621-fdfaafa880ac	1	{"email": "unheard@mail.example", "currency": "EUR", "customer": "unheard", "expires_at": "2126-12-12T22:33:12.539847Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-2a59-7571-8696-1415150b8479	\N	\N	2027-01-05 22:33:12.539847+00	2027-01-05 22:33:12.539847+00	f
-01a2e7fc-36ee-74e2-bc5b-6a8c6a87685d	33	3	order.placed.v1	01a2e7fc-3679-76f1-b71f-c355f18f64bb	1	{"email": "overdue@mail.example", "currency": "EUR", "customer": "overdue", "expires_at": "2027-01-05T22:35:45.689957Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-3661-747a-ae87-68438df6e28a	\N	\N	2027-01-05 22:33:15.689957+00	2027-01-05 22:33:15.689957+00	f
-01a2e7fc-5fcd-70ee-820a-4883d5a796ed	34	2	order.placed.v1	01a2e7fc-5fc5-77bd-ae91-eb07d9c11392	1	{"email": "unpublished@mail.example", "currency": "EUR", "customer": "unpublished", "expires_at": "2126-12-12T22:33:26.219316Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e7fc-5fc4-73e7-8728-7eb5af1ca4cc	\N	\N	2027-01-05 22:33:26.219316+00	\N	f
-01a2e7fc-60ec-765c-8778-fcd16468dec0	35	0	erasure.requested.v1	01a2e7fc-5fec-76e9-b501-0fb500bce431	1	{"last": false, "user": "paid", "after": "00000000-0000-0000-0000-000000000000", "erase": false, "round": 1, "since": "01a2c916-38af-0000-0000-000000000000", "before": "2027-01-05T22:33:26.243144Z", "fields": {"email": "[erased]"}, "subjects": []}	01a2e7fc-606b-7459-99e0-c31825a75362	\N	\N	2027-01-05 22:33:26.440096+00	\N	f
+COPY public.outbox_20270106 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
+01a2e9c7-f891-76ca-8e7b-bc247a3f116c	1	2	order.placed.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	1	{"email": "paid@mail.example", "currency": "EUR", "customer": "paid", "expires_at": "2126-12-13T06:55:26.221336Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c7-f7a7-7214-9b45-ff41ffc3d192	\N	\N	2027-01-06 06:55:26.221336+00	2027-01-06 06:55:26.221336+00	f
+01a2e9c7-f9a6-74a9-a556-72f59548b21f	2	1	order.placed.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	{"email": "declined@mail.example", "currency": "EUR", "customer": "declined", "expires_at": "2126-12-13T06:55:26.608662Z", "total_cents": 4500, "payment_token": "tok_declined"}	01a2e9c7-f97a-7415-a1af-41949e5b53d3	\N	\N	2027-01-06 06:55:26.608662+00	2027-01-06 06:55:26.608662+00	f
+01a2e9c7-fa53-70a0-9a30-6b3bca63c8c1	3	2	order.placed.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	1	{"email": "refused@mail.example", "currency": "EUR", "customer": "unreachable", "expires_at": "2126-12-13T06:55:26.776606Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c7-fa2e-7320-accb-6e17f9e30df7	\N	\N	2027-01-06 06:55:26.776606+00	2027-01-06 06:55:26.776606+00	f
+01a2e9c7-fb7a-7079-bb80-96a0c1ccc0f9	5	1	order.placed.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	1	{"email": "voided@mail.example", "currency": "EUR", "customer": "voided", "expires_at": "2126-12-13T06:55:27.082466Z", "total_cents": 4500, "payment_token": "tok_slow"}	01a2e9c7-fb65-73d0-a521-63963c7597bb	\N	\N	2027-01-06 06:55:27.082466+00	2027-01-06 06:55:27.082466+00	f
+01a2e9c7-fc30-7185-bfdd-4db715f598c7	6	1	order.cancelled.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	2	{"email": "voided@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "voided", "total_cents": 4500}	01a2e9c7-fbff-74dc-9e6a-9f7d4d74620b	\N	\N	2027-01-06 06:55:27.27524+00	2027-01-06 06:55:27.27524+00	f
+01a2e9c7-f894-7fef-8621-660fac547c99	7	2	order.confirmed.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	2	{"email": "paid@mail.example", "currency": "EUR", "customer": "paid", "total_cents": 4500}	01a2e9c7-f7a7-7214-9b45-ff41ffc3d192	01a2e9c7-f893-7fa1-8b75-aafb0aadbd0e	\N	2027-01-06 06:55:28.086718+00	2027-01-06 06:55:28.086718+00	f
+01a2e9c7-f9a9-7b08-b593-cddb3e9f1750	8	1	order.cancelled.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	2	{"email": "declined@mail.example", "reason": "payment_declined", "currency": "EUR", "customer": "declined", "total_cents": 4500}	01a2e9c7-f97a-7415-a1af-41949e5b53d3	01a2e9c7-f9a8-744a-9daf-0c9c23523ede	\N	2027-01-06 06:55:28.345088+00	2027-01-06 06:55:28.345088+00	f
+01a2e9c7-fa56-7f70-a322-d87ea155d1a4	9	2	order.confirmed.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	2	{"email": "refused@mail.example", "currency": "EUR", "customer": "unreachable", "total_cents": 4500}	01a2e9c7-fa2e-7320-accb-6e17f9e30df7	01a2e9c7-fa55-7ea9-bc9a-b365a964af42	\N	2027-01-06 06:55:28.345088+00	2027-01-06 06:55:28.345088+00	f
+01a2e9c8-0e26-70d5-af4e-7b1613dca62a	12	0	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	1	{"last": false, "user": "refunded", "after": "00000000-0000-0000-0000-000000000000", "erase": false, "round": 1, "since": "01a2cae1-e4d7-0000-0000-000000000000", "before": "2027-01-06T06:55:30.994109Z", "fields": {"email": "[erased]"}, "subjects": []}	01a2e9c8-0c9f-7274-9ac8-71652916a474	\N	\N	2027-01-06 06:55:31.519634+00	2027-01-06 06:55:31.519634+00	f
+01a2e9c8-1564-730f-b331-61c8aa2b6658	13	0	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	2	{"last": false, "user": "refunded", "after": "00000000-0000-0000-0000-000000000000", "erase": false, "round": 2, "since": "01a2cae1-ec35-0000-0000-000000000000", "before": "2027-01-06T06:55:32.608964Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": []}	01a2e9c8-1417-7768-bccb-ae8af1524c28	\N	\N	2027-01-06 06:55:33.421264+00	2027-01-06 06:55:33.421264+00	f
+01a2e9c8-1c95-778e-87e9-870d56df2259	14	0	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	3	{"last": false, "user": "refunded", "after": "01a2e9c7-fae9-736c-9ab7-6e54083504b8", "erase": false, "round": 3, "since": "01a2cae1-f3e7-0000-0000-000000000000", "before": "2027-01-06T06:55:34.236656Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e9c7-fae9-736c-9ab7-6e54083504b8"]}	01a2e9c8-1bd5-71e2-831c-b7eedbdcab73	\N	\N	2027-01-06 06:55:35.395927+00	2027-01-06 06:55:35.395927+00	f
+01a2e9c8-2472-77bd-a1a0-0dd95d4273fd	15	0	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	4	{"last": false, "user": "refunded", "after": "01a2e9c7-fae9-736c-9ab7-6e54083504b8", "erase": false, "round": 4, "since": "01a2cae1-fbba-0000-0000-000000000000", "before": "2027-01-06T06:55:34.236656Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e9c7-fae9-736c-9ab7-6e54083504b8", "289a0b05-e6bd-55f6-b4b8-09a361d6c55d", "522e6639-242e-5e87-8053-1540ae8dd9d6", "67497efb-061f-52ef-af05-5aeb0ccfe364"]}	01a2e9c8-23a4-7069-a48f-531dc87f83bc	\N	\N	2027-01-06 06:55:37.387058+00	2027-01-06 06:55:37.387058+00	f
+01a2e9c7-fb0a-755c-9197-80ca3cae0c9e	4	0	order.placed.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "expires_at": "2126-12-13T06:55:26.962153Z", "total_cents": 4500, "payment_token": "[erased]"}	01a2e9c7-fae6-76d5-a743-7ddeaf7c7833	\N	\N	2027-01-06 06:55:26.962153+00	2027-01-06 06:55:26.962153+00	f
+01a2e9c7-fb0d-727f-85f1-cba7a61faf8f	10	0	order.confirmed.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "total_cents": 4500}	01a2e9c7-fae6-76d5-a743-7ddeaf7c7833	01a2e9c7-fb0c-7887-aab9-59a30ae67257	\N	2027-01-06 06:55:28.541885+00	2027-01-06 06:55:28.541885+00	f
+01a2e9c8-02fa-708d-9ab1-5951e7719b60	11	0	order.cancelled.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	3	{"email": "[erased]", "reason": "customer_request", "currency": "EUR", "customer": "refunded", "total_cents": 4500}	01a2e9c8-02eb-70cc-9d7c-a87583d8d301	\N	\N	2027-01-06 06:55:29.016588+00	2027-01-06 06:55:29.016588+00	f
+01a2e9c8-3bc0-75a0-a912-a316fa9ed7ba	18	0	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	7	{"last": true, "user": "refunded", "after": "01a2e9c7-fae9-736c-9ab7-6e54083504b8", "erase": false, "round": 7, "since": "01a2cae2-1316-0000-0000-000000000000", "before": "2027-01-06T06:55:42.061505Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": []}	01a2e9c8-3b06-70ec-a7c6-4dde7e70c94c	\N	\N	2027-01-06 06:55:43.36932+00	2027-01-06 06:55:43.36932+00	f
+01a2e9c8-3eab-7321-852f-e83d5277ed39	19	1	order.placed.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	{"email": "authenticated@mail.example", "currency": "EUR", "customer": "authenticated", "expires_at": "2126-12-13T06:55:44.276338Z", "total_cents": 4500, "payment_token": "tok_3ds"}	01a2e9c8-3e86-75f8-aec6-117b3438ba67	\N	\N	2027-01-06 06:55:44.276338+00	2027-01-06 06:55:44.276338+00	f
+01a2e9c8-3f1a-73ca-891c-d5eb13dbaa86	20	2	order.placed.v1	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	1	{"email": "authenticating@mail.example", "currency": "EUR", "customer": "authenticating", "expires_at": "2126-12-13T06:55:44.375977Z", "total_cents": 4500, "payment_token": "tok_3ds"}	01a2e9c8-3ee7-716a-a09d-038ed913e7c0	\N	\N	2027-01-06 06:55:44.375977+00	2027-01-06 06:55:44.375977+00	f
+01a2e9c8-2caa-706e-a854-cdf2e8efb29d	16	0	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	5	{"last": false, "user": "refunded", "after": "01a2e9c7-fae9-736c-9ab7-6e54083504b8", "erase": true, "round": 5, "since": "01a2cae2-0377-0000-0000-000000000000", "before": "2027-01-06T06:55:34.236656Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e9c7-fae9-736c-9ab7-6e54083504b8", "289a0b05-e6bd-55f6-b4b8-09a361d6c55d", "522e6639-242e-5e87-8053-1540ae8dd9d6", "67497efb-061f-52ef-af05-5aeb0ccfe364"]}	01a2e9c8-2b6c-716f-b19c-c532b5477e43	\N	\N	2027-01-06 06:55:39.379212+00	2027-01-06 06:55:39.379212+00	f
+01a2e9c8-3449-768c-bfb8-862ce107587d	17	0	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	6	{"last": false, "user": "refunded", "after": "01a2e9c7-fae9-736c-9ab7-6e54083504b8", "erase": true, "round": 6, "since": "01a2cae2-0b86-0000-0000-000000000000", "before": "2027-01-06T06:55:34.236656Z", "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "variables_digest": "[erased]", "rejected_recipient": "[erased]", "corrected_recipient": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "subjects": ["01a2e9c7-fae9-736c-9ab7-6e54083504b8", "289a0b05-e6bd-55f6-b4b8-09a361d6c55d", "522e6639-242e-5e87-8053-1540ae8dd9d6", "67497efb-061f-52ef-af05-5aeb0ccfe364"]}	01a2e9c8-333e-7630-b730-98b7f25a6128	\N	\N	2027-01-06 06:55:41.3848+00	2027-01-06 06:55:41.3848+00	f
+01a2e9c8-3f65-70ba-a987-9e488c562964	21	2	order.placed.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	{"email": "awaiting-refund@mail.example", "currency": "EUR", "customer": "awaiting-refund", "expires_at": "2126-12-13T06:55:44.461310Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-3f46-767a-a236-9856078f1b71	\N	\N	2027-01-06 06:55:44.46131+00	2027-01-06 06:55:44.46131+00	f
+01a2e9c8-47c7-7596-9e9d-31d6d2de405c	24	2	order.cancelled.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	3	{"email": "awaiting-refund@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "awaiting-refund", "total_cents": 4500}	01a2e9c8-47b3-7460-96eb-6590726c98d8	\N	\N	2027-01-06 06:55:46.625342+00	2027-01-06 06:55:46.625342+00	f
+01a2e9c8-494b-7630-ab85-bdc88181cdf3	25	1	order.placed.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	{"email": "refunding@mail.example", "currency": "EUR", "customer": "refunding", "expires_at": "2126-12-13T06:55:47.016249Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-4945-736d-98eb-b0f4968ba24b	\N	\N	2027-01-06 06:55:47.016249+00	2027-01-06 06:55:47.016249+00	f
+01a2e9c8-4aff-7541-9f39-02d80ba427b8	27	0	order.placed.v1	01a2e9c8-4af4-76e1-822c-dfda136efdc4	1	{"email": "parked@mail.example", "currency": "EUR", "customer": "parked", "expires_at": "2126-12-13T06:55:47.446173Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-4af3-7600-b22e-228d78876c5b	\N	\N	2027-01-06 06:55:47.446173+00	2027-01-06 06:55:47.446173+00	f
+01a2e9c8-4e63-704b-a3ba-3d40280f8f04	28	1	order.placed.v1	01a2e9c8-4e58-72db-8aa3-180263cd9685	1	{"email": "charging@mail.example", "currency": "EUR", "customer": "charging", "expires_at": "2126-12-13T06:55:48.317729Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-4e57-76c4-992e-bb5750e40b35	\N	\N	2027-01-06 06:55:48.317729+00	2027-01-06 06:55:48.317729+00	f
+01a2e9c8-4ec1-77f7-ad22-324625643117	29	1	order.placed.v1	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	1	{"email": "voiding@mail.example", "currency": "EUR", "customer": "voiding", "expires_at": "2126-12-13T06:55:48.408294Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-4ea8-72c3-8833-2d6e3d5cb681	\N	\N	2027-01-06 06:55:48.408294+00	2027-01-06 06:55:48.408294+00	f
+01a2e9c8-4f4d-752d-b7e4-da6bd980f071	30	1	order.cancelled.v1	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	2	{"email": "voiding@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "voiding", "total_cents": 4500}	01a2e9c8-4f43-76b0-9f63-ff1f3233c2e5	\N	\N	2027-01-06 06:55:48.555456+00	2027-01-06 06:55:48.555456+00	f
+01a2e9c8-4f76-718f-81e5-773d824c31f7	31	1	order.cancelled.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	3	{"email": "refunding@mail.example", "reason": "customer_request", "currency": "EUR", "customer": "refunding", "total_cents": 4500}	01a2e9c8-4f6e-7532-9406-0c43966136fe	\N	\N	2027-01-06 06:55:48.595949+00	2027-01-06 06:55:48.595949+00	f
+01a2e9c8-6a00-755c-9d6c-b23ffaa2ceae	32	0	order.placed.v1	01a2e9c8-69f3-7742-9ebf-818c52d75f70	1	{"email": "unheard@mail.example", "currency": "EUR", "customer": "unheard", "expires_at": "2126-12-13T06:55:55.381472Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-69f1-7027-94db-c5650df53eb1	\N	\N	2027-01-06 06:55:55.381472+00	2027-01-06 06:55:55.381472+00	f
+01a2e9c8-3f68-745d-a94c-bea6c8b4a2ca	22	2	order.confirmed.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	2	{"email": "awaiting-refund@mail.example", "currency": "EUR", "customer": "awaiting-refund", "total_cents": 4500}	01a2e9c8-3f46-767a-a236-9856078f1b71	01a2e9c8-3f67-7ceb-8fa9-e2b94254e93a	\N	2027-01-06 06:55:44.91489+00	2027-01-06 06:55:44.91489+00	f
+01a2e9c8-438d-7d78-8a01-23a6bbcf873b	23	1	order.confirmed.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	2	{"email": "authenticated@mail.example", "currency": "EUR", "customer": "authenticated", "total_cents": 4500}	01a2e9c8-439f-77a5-b81e-e51311bf5bcc	01a2e9c8-438c-774a-b39d-34ecd4906ea5	\N	2027-01-06 06:55:46.345266+00	2027-01-06 06:55:46.345266+00	f
+01a2e9c8-494e-7070-bd41-8f68e36701ef	26	1	order.confirmed.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	2	{"email": "refunding@mail.example", "currency": "EUR", "customer": "refunding", "total_cents": 4500}	01a2e9c8-4945-736d-98eb-b0f4968ba24b	01a2e9c8-494d-7de4-8c88-eca99c2c59fd	\N	2027-01-06 06:55:47.196986+00	2027-01-06 06:55:47.196986+00	f
+01a2e9c8-a2b9-772a-abe3-34ee24dd5646	33	2	order.placed.v1	01a2e9c8-a044-7116-8acc-23f85861b4ee	1	{"email": "overdue@mail.example", "currency": "EUR", "customer": "overdue", "expires_at": "2027-01-06T06:58:39.588438Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-9f8f-76ec-ad42-5b35bc2e7099	\N	\N	2027-01-06 06:56:09.588438+00	2027-01-06 06:56:09.588438+00	f
+01a2e9c8-d2d9-710d-83c4-1b0c377abfaf	34	2	order.placed.v1	01a2e9c8-d2c3-73fc-86df-9f47fe4fa87e	1	{"email": "unpublished@mail.example", "currency": "EUR", "customer": "unpublished", "expires_at": "2126-12-13T06:56:22.222205Z", "total_cents": 4500, "payment_token": "tok_ok"}	01a2e9c8-d2c2-7780-95a6-31a990044821	\N	\N	2027-01-06 06:56:22.222205+00	\N	f
 \.
 
 
@@ -1112,8 +1126,8 @@ COPY public.parked (id, "position", source, type, subject, body, reason, parked_
 COPY public.partitions (number, active, holder, generation) FROM stdin;
 0	t	vm:8200	1
 1	t	vm:8200	1
-2	t	vm:8200	1
-3	t	vm:8200	1
+2	t	vm:8200	3
+3	t	vm:8200	3
 \.
 
 
@@ -1191,7 +1205,7 @@ SELECT pg_catalog.setval('public.inbox_position_seq', 36, true);
 -- Name: outbox_seq_seq; Type: SEQUENCE SET; Schema: public; Owner: order_owner
 --
 
-SELECT pg_catalog.setval('public.outbox_seq_seq', 35, true);
+SELECT pg_catalog.setval('public.outbox_seq_seq', 34, true);
 
 
 --
@@ -1234,6 +1248,14 @@ ALTER TABLE ONLY public.chassis_carried_tables
 
 
 --
+-- Name: chassis_contracts chassis_contracts_pkey; Type: CONSTRAINT; Schema: public; Owner: order_owner
+--
+
+ALTER TABLE ONLY public.chassis_contracts
+    ADD CONSTRAINT chassis_contracts_pkey PRIMARY KEY (digest);
+
+
+--
 -- Name: chassis_deleted chassis_deleted_pkey; Type: CONSTRAINT; Schema: public; Owner: order_owner
 --
 
@@ -1255,6 +1277,14 @@ ALTER TABLE ONLY public.chassis_erasures
 
 ALTER TABLE ONLY public.chassis_migrations
     ADD CONSTRAINT chassis_migrations_pkey PRIMARY KEY (name);
+
+
+--
+-- Name: chassis_new_fields chassis_new_fields_pkey; Type: CONSTRAINT; Schema: public; Owner: order_owner
+--
+
+ALTER TABLE ONLY public.chassis_new_fields
+    ADD CONSTRAINT chassis_new_fields_pkey PRIMARY KEY (field);
 
 
 --
@@ -1306,11 +1336,11 @@ ALTER TABLE ONLY public.inbox
 
 
 --
--- Name: inbox_20270105 inbox_20270105_pkey; Type: CONSTRAINT; Schema: public; Owner: order_owner
+-- Name: inbox_20270106 inbox_20270106_pkey; Type: CONSTRAINT; Schema: public; Owner: order_owner
 --
 
-ALTER TABLE ONLY public.inbox_20270105
-    ADD CONSTRAINT inbox_20270105_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY public.inbox_20270106
+    ADD CONSTRAINT inbox_20270106_pkey PRIMARY KEY (id);
 
 
 --
@@ -1354,11 +1384,11 @@ ALTER TABLE ONLY public.outbox
 
 
 --
--- Name: outbox_20270105 outbox_20270105_pkey; Type: CONSTRAINT; Schema: public; Owner: order_owner
+-- Name: outbox_20270106 outbox_20270106_pkey; Type: CONSTRAINT; Schema: public; Owner: order_owner
 --
 
-ALTER TABLE ONLY public.outbox_20270105
-    ADD CONSTRAINT outbox_20270105_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY public.outbox_20270106
+    ADD CONSTRAINT outbox_20270106_pkey PRIMARY KEY (id);
 
 
 --
@@ -1461,10 +1491,10 @@ CREATE INDEX inbox_subject ON ONLY public.inbox USING btree (subject);
 
 
 --
--- Name: inbox_20270105_subject_idx; Type: INDEX; Schema: public; Owner: order_owner
+-- Name: inbox_20270106_subject_idx; Type: INDEX; Schema: public; Owner: order_owner
 --
 
-CREATE INDEX inbox_20270105_subject_idx ON public.inbox_20270105 USING btree (subject);
+CREATE INDEX inbox_20270106_subject_idx ON public.inbox_20270106 USING btree (subject);
 
 
 --
@@ -1510,10 +1540,10 @@ CREATE INDEX outbox_late ON ONLY public.outbox USING btree (created_at) WHERE (u
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX; Schema: public; Owner: order_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX; Schema: public; Owner: order_owner
 --
 
-CREATE INDEX outbox_20270105_created_at_idx ON public.outbox_20270105 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
+CREATE INDEX outbox_20270106_created_at_idx ON public.outbox_20270106 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
 
 
 --
@@ -1524,10 +1554,10 @@ CREATE INDEX outbox_unpublished ON ONLY public.outbox USING btree (shard, seq) W
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX; Schema: public; Owner: order_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX; Schema: public; Owner: order_owner
 --
 
-CREATE INDEX outbox_20270105_shard_seq_idx ON public.outbox_20270105 USING btree (shard, seq) WHERE (published_at IS NULL);
+CREATE INDEX outbox_20270106_shard_seq_idx ON public.outbox_20270106 USING btree (shard, seq) WHERE (published_at IS NULL);
 
 
 --
@@ -1538,10 +1568,10 @@ CREATE INDEX outbox_subject ON ONLY public.outbox USING btree (subject);
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX; Schema: public; Owner: order_owner
+-- Name: outbox_20270106_subject_idx; Type: INDEX; Schema: public; Owner: order_owner
 --
 
-CREATE INDEX outbox_20270105_subject_idx ON public.outbox_20270105 USING btree (subject);
+CREATE INDEX outbox_20270106_subject_idx ON public.outbox_20270106 USING btree (subject);
 
 
 --
@@ -1594,17 +1624,17 @@ CREATE INDEX parked_subject ON public.parked USING btree (subject);
 
 
 --
--- Name: inbox_20270105_pkey; Type: INDEX ATTACH; Schema: public; Owner: order_owner
+-- Name: inbox_20270106_pkey; Type: INDEX ATTACH; Schema: public; Owner: order_owner
 --
 
-ALTER INDEX public.inbox_pkey ATTACH PARTITION public.inbox_20270105_pkey;
+ALTER INDEX public.inbox_pkey ATTACH PARTITION public.inbox_20270106_pkey;
 
 
 --
--- Name: inbox_20270105_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
+-- Name: inbox_20270106_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
 --
 
-ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_20270105_subject_idx;
+ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_20270106_subject_idx;
 
 
 --
@@ -1622,31 +1652,31 @@ ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_default_subject_i
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
 --
 
-ALTER INDEX public.outbox_late ATTACH PARTITION public.outbox_20270105_created_at_idx;
-
-
---
--- Name: outbox_20270105_pkey; Type: INDEX ATTACH; Schema: public; Owner: order_owner
---
-
-ALTER INDEX public.outbox_pkey ATTACH PARTITION public.outbox_20270105_pkey;
+ALTER INDEX public.outbox_late ATTACH PARTITION public.outbox_20270106_created_at_idx;
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
+-- Name: outbox_20270106_pkey; Type: INDEX ATTACH; Schema: public; Owner: order_owner
 --
 
-ALTER INDEX public.outbox_unpublished ATTACH PARTITION public.outbox_20270105_shard_seq_idx;
+ALTER INDEX public.outbox_pkey ATTACH PARTITION public.outbox_20270106_pkey;
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
 --
 
-ALTER INDEX public.outbox_subject ATTACH PARTITION public.outbox_20270105_subject_idx;
+ALTER INDEX public.outbox_unpublished ATTACH PARTITION public.outbox_20270106_shard_seq_idx;
+
+
+--
+-- Name: outbox_20270106_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: order_owner
+--
+
+ALTER INDEX public.outbox_subject ATTACH PARTITION public.outbox_20270106_subject_idx;
 
 
 --
@@ -1692,13 +1722,6 @@ CREATE TRIGGER chassis_superseded AFTER UPDATE OF outcome ON public.effects FOR 
 
 
 --
--- Name: parked state_from_reason; Type: TRIGGER; Schema: public; Owner: order_owner
---
-
-CREATE TRIGGER state_from_reason BEFORE INSERT OR UPDATE OF reason ON public.parked FOR EACH ROW EXECUTE FUNCTION public.chassis_state_from_reason();
-
-
---
 -- Name: stock stock_sku_fkey; Type: FK CONSTRAINT; Schema: public; Owner: order_owner
 --
 
@@ -1729,14 +1752,6 @@ GRANT ALL ON FUNCTION public.chassis_end_dead_letter() TO order_app;
 
 REVOKE ALL ON FUNCTION public.chassis_record_deletion() FROM PUBLIC;
 GRANT ALL ON FUNCTION public.chassis_record_deletion() TO order_app;
-
-
---
--- Name: FUNCTION chassis_state_from_reason(); Type: ACL; Schema: public; Owner: order_owner
---
-
-REVOKE ALL ON FUNCTION public.chassis_state_from_reason() FROM PUBLIC;
-GRANT ALL ON FUNCTION public.chassis_state_from_reason() TO order_app;
 
 
 --
@@ -1818,6 +1833,14 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_carried_tables TO orde
 
 
 --
+-- Name: TABLE chassis_contracts; Type: ACL; Schema: public; Owner: order_owner
+--
+
+GRANT SELECT ON TABLE public.chassis_contracts TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_contracts TO order_app;
+
+
+--
 -- Name: TABLE chassis_deleted; Type: ACL; Schema: public; Owner: order_owner
 --
 
@@ -1839,6 +1862,14 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_erasures TO order_app;
 
 GRANT SELECT ON TABLE public.chassis_migrations TO verifier;
 GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_migrations TO order_app;
+
+
+--
+-- Name: TABLE chassis_new_fields; Type: ACL; Schema: public; Owner: order_owner
+--
+
+GRANT SELECT ON TABLE public.chassis_new_fields TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_new_fields TO order_app;
 
 
 --
@@ -1897,11 +1928,11 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox TO order_app;
 
 
 --
--- Name: TABLE inbox_20270105; Type: ACL; Schema: public; Owner: order_owner
+-- Name: TABLE inbox_20270106; Type: ACL; Schema: public; Owner: order_owner
 --
 
-GRANT SELECT ON TABLE public.inbox_20270105 TO verifier;
-GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox_20270105 TO order_app;
+GRANT SELECT ON TABLE public.inbox_20270106 TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox_20270106 TO order_app;
 
 
 --
@@ -1952,11 +1983,11 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox TO order_app;
 
 
 --
--- Name: TABLE outbox_20270105; Type: ACL; Schema: public; Owner: order_owner
+-- Name: TABLE outbox_20270106; Type: ACL; Schema: public; Owner: order_owner
 --
 
-GRANT SELECT ON TABLE public.outbox_20270105 TO verifier;
-GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox_20270105 TO order_app;
+GRANT SELECT ON TABLE public.outbox_20270106 TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox_20270106 TO order_app;
 
 
 --

@@ -66,33 +66,6 @@ CREATE FUNCTION public.chassis_record_deletion() RETURNS trigger
 ALTER FUNCTION public.chassis_record_deletion() OWNER TO payment_owner;
 
 --
--- Name: chassis_state_from_reason(); Type: FUNCTION; Schema: public; Owner: payment_owner
---
-
-CREATE FUNCTION public.chassis_state_from_reason() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-    BEGIN
-        IF NEW.state IS NOT NULL AND NEW.retries IS DISTINCT FROM OLD.retries THEN
-            RETURN NEW;  -- the writer knows the columns
-        END IF;
-        IF NEW.reason ~ '^(retrying: |failed like others)' THEN
-            NEW.state := 'retrying';
-            NEW.failure_kind := NEW.type || left(split_part(NEW.reason, ':', 2), 255);
-            NEW.failing_since := CASE WHEN NEW.state = OLD.state THEN OLD.failing_since
-                                      WHEN OLD.state IS NULL THEN NEW.parked_at ELSE now() END;
-            NEW.retry_at := now();
-        ELSE
-            NEW.state := CASE WHEN starts_with(NEW.reason, 'waits behind') THEN 'waiting' ELSE 'dead' END;
-            NEW.retry_at := NULL;
-        END IF;
-        RETURN NEW;
-    END $$;
-
-
-ALTER FUNCTION public.chassis_state_from_reason() OWNER TO payment_owner;
-
---
 -- Name: chassis_track_deletions(regclass, text); Type: FUNCTION; Schema: public; Owner: payment_owner
 --
 
@@ -305,6 +278,19 @@ CREATE TABLE public.chassis_carried_tables (
 ALTER TABLE public.chassis_carried_tables OWNER TO payment_owner;
 
 --
+-- Name: chassis_contracts; Type: TABLE; Schema: public; Owner: payment_owner
+--
+
+CREATE TABLE public.chassis_contracts (
+    digest text NOT NULL,
+    snapshot text NOT NULL,
+    deployed_at timestamp with time zone NOT NULL
+);
+
+
+ALTER TABLE public.chassis_contracts OWNER TO payment_owner;
+
+--
 -- Name: chassis_deleted; Type: TABLE; Schema: public; Owner: payment_owner
 --
 
@@ -352,6 +338,17 @@ CREATE TABLE public.chassis_migrations (
 
 
 ALTER TABLE public.chassis_migrations OWNER TO payment_owner;
+
+--
+-- Name: chassis_new_fields; Type: TABLE; Schema: public; Owner: payment_owner
+--
+
+CREATE TABLE public.chassis_new_fields (
+    field text NOT NULL
+);
+
+
+ALTER TABLE public.chassis_new_fields OWNER TO payment_owner;
 
 --
 -- Name: chassis_recovery; Type: TABLE; Schema: public; Owner: payment_owner
@@ -493,10 +490,10 @@ PARTITION BY RANGE (id);
 ALTER TABLE public.inbox OWNER TO payment_owner;
 
 --
--- Name: inbox_20270105; Type: TABLE; Schema: public; Owner: payment_owner
+-- Name: inbox_20270106; Type: TABLE; Schema: public; Owner: payment_owner
 --
 
-CREATE TABLE public.inbox_20270105 (
+CREATE TABLE public.inbox_20270106 (
     id uuid NOT NULL,
     "position" bigint NOT NULL,
     source text NOT NULL,
@@ -508,7 +505,7 @@ CREATE TABLE public.inbox_20270105 (
 );
 
 
-ALTER TABLE public.inbox_20270105 OWNER TO payment_owner;
+ALTER TABLE public.inbox_20270106 OWNER TO payment_owner;
 
 --
 -- Name: inbox_default; Type: TABLE; Schema: public; Owner: payment_owner
@@ -595,10 +592,10 @@ PARTITION BY RANGE (id);
 ALTER TABLE public.outbox OWNER TO payment_owner;
 
 --
--- Name: outbox_20270105; Type: TABLE; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106; Type: TABLE; Schema: public; Owner: payment_owner
 --
 
-CREATE TABLE public.outbox_20270105 (
+CREATE TABLE public.outbox_20270106 (
     id uuid NOT NULL,
     seq bigint NOT NULL,
     shard smallint NOT NULL,
@@ -615,7 +612,7 @@ CREATE TABLE public.outbox_20270105 (
 );
 
 
-ALTER TABLE public.outbox_20270105 OWNER TO payment_owner;
+ALTER TABLE public.outbox_20270106 OWNER TO payment_owner;
 
 --
 -- Name: outbox_blocked; Type: TABLE; Schema: public; Owner: payment_owner
@@ -681,7 +678,7 @@ CREATE TABLE public.parked (
     body bytea NOT NULL,
     reason text NOT NULL,
     parked_at timestamp with time zone DEFAULT now() NOT NULL,
-    state text,
+    state text DEFAULT 'dead'::text,
     failure_kind text DEFAULT ''::text NOT NULL,
     retries integer DEFAULT 0 NOT NULL,
     failing_since timestamp with time zone,
@@ -862,10 +859,10 @@ CREATE TABLE public.timers (
 ALTER TABLE public.timers OWNER TO payment_owner;
 
 --
--- Name: inbox_20270105; Type: TABLE ATTACH; Schema: public; Owner: payment_owner
+-- Name: inbox_20270106; Type: TABLE ATTACH; Schema: public; Owner: payment_owner
 --
 
-ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_20270105 FOR VALUES FROM ('01a2e325-4400-0000-0000-000000000000') TO ('01a2e84b-a000-0000-0000-000000000000');
+ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_20270106 FOR VALUES FROM ('01a2e84b-a000-0000-0000-000000000000') TO ('01a2ed71-fc00-0000-0000-000000000000');
 
 
 --
@@ -876,10 +873,10 @@ ALTER TABLE ONLY public.inbox ATTACH PARTITION public.inbox_default DEFAULT;
 
 
 --
--- Name: outbox_20270105; Type: TABLE ATTACH; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106; Type: TABLE ATTACH; Schema: public; Owner: payment_owner
 --
 
-ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_20270105 FOR VALUES FROM ('01a2e325-4400-0000-0000-000000000000') TO ('01a2e84b-a000-0000-0000-000000000000');
+ALTER TABLE ONLY public.outbox ATTACH PARTITION public.outbox_20270106 FOR VALUES FROM ('01a2e84b-a000-0000-0000-000000000000') TO ('01a2ed71-fc00-0000-0000-000000000000');
 
 
 --
@@ -903,15 +900,15 @@ COPY public.alembic_version (version_num) FROM stdin;
 --
 
 COPY public.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum, fingerprint) FROM stdin;
-9	0009_stack	0001	2027-01-05 22:32:45.311176+00	0009_stack.py	28588f9ad588e9b72eb5ef775a884fe026c2f79c16a571ad39c232ed5b3550ec	8020ae3df86f4b2e5b4a01dc5c56f765da001dbb1344baf783f237245fb4bb9f
-8	0008_debts	0001	2027-01-05 22:32:45.311176+00	0008_debts.py	3f9cbb37a226e370aad95c459187b652209e88649107ead17eb4f76272a0debe	6c3c1b5d449535b8f5c2fec66e4cb21e248dc0e94db7c6b7919d4cb2265ca956
-7	0007_holds	0001	2027-01-05 22:32:45.311176+00	0007_holds.py	59959c000c63b1841f7fb5d77d46bc7ae47250e1cb4cbcf905aac1e655d23494	a4c1b7d54a53dadad0337d0ef688d15ae29dc1d54321cd2e68340072c07c6ec5
-6	0006_references	0001	2027-01-05 22:32:45.311176+00	0006_references.py	93aadf987f1747556f3c905834faf1570c944962646f545a5c14ecde06ea928a	adaad20b2eca9380bc62bf8c198af64d1ea05afeb4bf8dc1ffed87449a65c6b1
-5	0005_disputes	0001	2027-01-05 22:32:45.311176+00	0005_disputes.py	7629f6b82bb1a030bf99e11ccfa7a4c466d542a7fe4f32b5be5b9a30ce215a3c	c6b0e4682f04758e59eef81f362a10d37cf5d267466948aecb6ebca4605a7934
-4	0004_owed_refunds	0001	2027-01-05 22:32:45.311176+00	0004_owed_refunds.py	35bbb18f85589aa168b13efd620bc9433e6027568e48a215a2a0b0e8d0abb618	b6710b3e0968cea87e3438c0638d03359f44cb7c9b7a652b31b9448fb2e10c6e
-3	0003_partial_refunds	0001	2027-01-05 22:32:45.311176+00	0003_partial_refunds.py	6cd8eb8216d6ea2fddbf2b9dbe7b185e1dc8bfa31ac58f80fbe0d9d195baedf4	8471c829e889b7392f5f27f52bbc1f16b3d9f227c0e39a525984609ab8b7cc4a
-2	0002_asynchronous	0001	2027-01-05 22:32:45.311176+00	0002_asynchronous.py	45c8cc775c2ecde2f8f43f00d45e35a52d45163adab8f3a8ca05f64f8b9fd60d	72acd7b44284aaa4a8f8ed6a97abe8d4e9c079e9fc51a145fe551c65ea169122
-1	0001	0001	2027-01-05 22:32:45.311176+00	0001_first.py	e9c176da05ee0233c46c34a4bb7eb243e7489485db23bfecb4d604f866afc6c4	9d06ddec425674f19cfe3c159e6e6399dbd64aff36046301e762f2f7fe555900
+1	0001	0001	2027-01-06 06:54:57.675743+00	0001_first.py	e9c176da05ee0233c46c34a4bb7eb243e7489485db23bfecb4d604f866afc6c4	9d06ddec425674f19cfe3c159e6e6399dbd64aff36046301e762f2f7fe555900
+2	0002_asynchronous	0001	2027-01-06 06:54:57.675743+00	0002_asynchronous.py	45c8cc775c2ecde2f8f43f00d45e35a52d45163adab8f3a8ca05f64f8b9fd60d	72acd7b44284aaa4a8f8ed6a97abe8d4e9c079e9fc51a145fe551c65ea169122
+3	0003_partial_refunds	0001	2027-01-06 06:54:57.675743+00	0003_partial_refunds.py	6cd8eb8216d6ea2fddbf2b9dbe7b185e1dc8bfa31ac58f80fbe0d9d195baedf4	8471c829e889b7392f5f27f52bbc1f16b3d9f227c0e39a525984609ab8b7cc4a
+4	0004_owed_refunds	0001	2027-01-06 06:54:57.675743+00	0004_owed_refunds.py	35bbb18f85589aa168b13efd620bc9433e6027568e48a215a2a0b0e8d0abb618	b6710b3e0968cea87e3438c0638d03359f44cb7c9b7a652b31b9448fb2e10c6e
+5	0005_disputes	0001	2027-01-06 06:54:57.675743+00	0005_disputes.py	7629f6b82bb1a030bf99e11ccfa7a4c466d542a7fe4f32b5be5b9a30ce215a3c	c6b0e4682f04758e59eef81f362a10d37cf5d267466948aecb6ebca4605a7934
+6	0006_references	0001	2027-01-06 06:54:57.675743+00	0006_references.py	93aadf987f1747556f3c905834faf1570c944962646f545a5c14ecde06ea928a	adaad20b2eca9380bc62bf8c198af64d1ea05afeb4bf8dc1ffed87449a65c6b1
+7	0007_holds	0001	2027-01-06 06:54:57.675743+00	0007_holds.py	59959c000c63b1841f7fb5d77d46bc7ae47250e1cb4cbcf905aac1e655d23494	a4c1b7d54a53dadad0337d0ef688d15ae29dc1d54321cd2e68340072c07c6ec5
+8	0008_debts	0001	2027-01-06 06:54:57.675743+00	0008_debts.py	3f9cbb37a226e370aad95c459187b652209e88649107ead17eb4f76272a0debe	6c3c1b5d449535b8f5c2fec66e4cb21e248dc0e94db7c6b7919d4cb2265ca956
+9	0009_stack	0001	2027-01-06 06:54:57.675743+00	0009_stack.py	28588f9ad588e9b72eb5ef775a884fe026c2f79c16a571ad39c232ed5b3550ec	8020ae3df86f4b2e5b4a01dc5c56f765da001dbb1344baf783f237245fb4bb9f
 \.
 
 
@@ -933,6 +930,15 @@ debts
 
 
 --
+-- Data for Name: chassis_contracts; Type: TABLE DATA; Schema: public; Owner: payment_owner
+--
+
+COPY public.chassis_contracts (digest, snapshot, deployed_at) FROM stdin;
+f5b4604dbfa226b8745b534cf54980e72c8fb6d82f153b3268ab848e6fd47f49	{\n  "services": [\n    "notification",\n    "order",\n    "payment"\n  ],\n  "payloads": {\n    "payment.action_required.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"client_secret": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "reference": {"type": "string"}, "ttl_seconds": {"type": "number"}, "url": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["client_secret", "reference", "ttl_seconds", "url"], "type": "object"},\n      "readers": {\n        "order": {"properties": {"client_secret": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "ttl_seconds": {"type": "number"}, "url": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["client_secret", "ttl_seconds", "url"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.captured.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.declined.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"reason": {"type": "string"}, "reference": {"type": "string"}}, "required": ["reason", "reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {"reason": {"type": "string"}}, "required": ["reason"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.voided.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"reference": {"type": "string"}}, "required": ["reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.refunded.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "reference"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email"], "type": "object"},\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.card_saved.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"customer": {"type": "string"}, "payment_token": {"type": "string"}, "reference": {"type": "string"}}, "required": ["customer", "payment_token", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.partially_refunded.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "key": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "key", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.refund_rejected.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "key": {"type": "string"}, "reason": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "key", "reason", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.externally_refunded.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.refund_owed.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts", "reference"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.refund_settled.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts", "reference"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "failed_attempts": {"type": "integer"}}, "required": ["amount_cents", "currency", "customer", "email", "failed_attempts"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.dispute_opened.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "dispute_id": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "dispute_id", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.dispute_closed.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "dispute_id": {"type": "string"}, "reference": {"type": "string"}, "result": {"enum": ["won", "lost"], "type": "string"}}, "required": ["amount_cents", "currency", "dispute_id", "reference", "result"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.charged_back.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "customer", "email", "reference"], "type": "object"},\n      "readers": {\n        "order": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.authorized.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "held_until": {"format": "date-time", "type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "currency", "held_until", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.hold_expired.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"reference": {"type": "string"}}, "required": ["reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.capture_rejected.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "reason": {"type": "string"}, "reference": {"type": "string"}}, "required": ["amount_cents", "reason", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.repeat_rejected.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"properties": {"reason": {"type": "string"}, "reference": {"type": "string"}}, "required": ["reason", "reference"], "type": "object"},\n      "readers": {},\n      "earlier": []\n    },\n    "payment.erasure_reported.v1": {\n      "kind": "event",\n      "writer": "payment",\n      "writes": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "required": ["consumes", "fields", "found", "joined", "received", "related", "sent", "sent_at", "unfinished", "upcoming"], "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"},\n      "readers": {\n        "order": {"$defs": {"Report": {"properties": {"consumes": {"items": {"type": "string"}, "type": "array"}, "fields": {"additionalProperties": {}, "type": "object"}, "found": {"type": "integer"}, "joined": {"format": "uuid", "type": "string"}, "received": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "related": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "sent": {"additionalProperties": {"type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "sent_at": {"additionalProperties": {"format": "date-time", "type": "string"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "unfinished": {"items": {"type": "string"}, "type": "array"}, "upcoming": {"items": {"format": "uuid", "type": "string"}, "type": "array"}}, "type": "object"}}, "properties": {"report": {"$ref": "#/$defs/Report"}, "round": {"type": "integer"}}, "required": ["report", "round"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "order.placed.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "expires_at": {"format": "date-time", "type": "string"}, "payment_token": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "expires_at", "payment_token", "total_cents"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "expires_at": {"format": "date-time", "type": "string"}, "payment_token": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "expires_at", "payment_token", "total_cents"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "order.cancelled.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reason": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "reason", "total_cents"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"currency": {"type": "string"}, "customer": {"type": "string"}, "email": {"type": "string"}, "reason": {"type": "string"}, "total_cents": {"type": "integer"}}, "required": ["currency", "customer", "email", "reason", "total_cents"], "type": "object"},\n        "payment": {"properties": {}, "required": [], "type": "object"}\n      },\n      "earlier": []\n    },\n    "erasure.requested.v1": {\n      "kind": "event",\n      "writer": "order",\n      "writes": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"},\n      "readers": {\n        "notification": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"},\n        "payment": {"properties": {"after": {"format": "uuid", "type": "string"}, "before": {"format": "date-time", "type": "string"}, "erase": {"type": "boolean"}, "fields": {"additionalProperties": {}, "type": "object"}, "last": {"type": "boolean"}, "round": {"type": "integer"}, "since": {"format": "uuid", "type": "string"}, "subjects": {"items": {"format": "uuid", "type": "string"}, "type": "array"}, "user": {"type": "string"}}, "required": ["after", "before", "erase", "fields", "last", "round", "since", "subjects", "user"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.charge": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "off_session": {"type": "boolean"}, "payment_token": {"type": "string"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "save_card": {"type": "boolean"}}, "required": ["amount_cents", "currency", "off_session", "payment_token", "provider_id", "save_card"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "off_session": {"type": "boolean"}, "payment_token": {"type": "string"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "save_card": {"type": "boolean"}}, "required": ["amount_cents", "currency", "payment_token"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.void": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["provider_id"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.refund": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "read_only": {"type": "boolean"}}, "required": ["provider_id", "read_only"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "read_only": {"type": "boolean"}}, "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.refund_part": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "limit_cents": {"anyOf": [{"type": "integer"}, {"type": "null"}]}, "max_failures": {"type": "integer"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "refund_id": {"format": "uuid", "type": "string"}, "seen": {"type": "string"}}, "required": ["amount_cents", "limit_cents", "max_failures", "provider_id", "refund_id", "seen"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"amount_cents": {"type": "integer"}, "limit_cents": {"anyOf": [{"type": "integer"}, {"type": "null"}]}, "max_failures": {"type": "integer"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "refund_id": {"format": "uuid", "type": "string"}, "seen": {"type": "string"}}, "required": ["amount_cents", "provider_id", "refund_id"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.note": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"$defs": {"Note": {"properties": {"debt": {"pattern": "^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[1-9][0-9]{0,17}/[1-9][0-9]*)?$", "type": "string"}, "how": {"enum": ["retry", "refunded", "repaid", "whole", "partial"], "type": "string"}, "part_cents": {"type": "integer"}, "refund": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "repaid_cents": {"type": "integer"}}, "required": ["debt", "how", "part_cents", "refund", "repaid_cents"], "type": "object"}}, "properties": {"notes": {"additionalProperties": {"$ref": "#/$defs/Note"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["notes", "provider_id"], "type": "object"},\n      "readers": {\n        "payment": {"$defs": {"Note": {"properties": {"debt": {"pattern": "^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[1-9][0-9]{0,17}/[1-9][0-9]*)?$", "type": "string"}, "how": {"enum": ["retry", "refunded", "repaid", "whole", "partial"], "type": "string"}, "part_cents": {"type": "integer"}, "refund": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "repaid_cents": {"type": "integer"}}, "required": ["how"], "type": "object"}}, "properties": {"notes": {"additionalProperties": {"$ref": "#/$defs/Note"}, "propertyNames": {"format": "uuid", "type": "string"}, "type": "object"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["notes", "provider_id"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.check": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"is_final": {"type": "boolean"}, "is_unpaid": {"type": "boolean"}, "polls": {"type": "integer"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "rejection": {"type": "string"}, "trigger": {"enum": ["webhook", "poll"], "type": "string"}}, "required": ["is_final", "is_unpaid", "polls", "provider_id", "rejection", "trigger"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"is_final": {"type": "boolean"}, "is_unpaid": {"type": "boolean"}, "polls": {"type": "integer"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "rejection": {"type": "string"}, "trigger": {"enum": ["webhook", "poll"], "type": "string"}}, "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.capture": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["amount_cents", "provider_id"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"amount_cents": {"type": "integer"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}}, "required": ["amount_cents", "provider_id"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.timer.poll": {\n      "kind": "timer",\n      "writer": "payment",\n      "writes": {"properties": {"number": {"type": "integer"}}, "required": ["number"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"number": {"type": "integer"}}, "required": ["number"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.timer.next_captures": {\n      "kind": "timer",\n      "writer": "payment",\n      "writes": {"properties": {"amounts": {"items": {"type": "integer"}, "type": "array"}}, "required": ["amounts"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"amounts": {"items": {"type": "integer"}, "type": "array"}}, "required": ["amounts"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.timer.recheck_captures": {\n      "kind": "timer",\n      "writer": "payment",\n      "writes": {"properties": {}, "type": "object"},\n      "readers": {\n        "payment": {"properties": {}, "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.hold": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "off_session": {"type": "boolean"}, "payment_token": {"type": "string"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "save_card": {"type": "boolean"}}, "required": ["amount_cents", "currency", "off_session", "payment_token", "provider_id", "save_card"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "off_session": {"type": "boolean"}, "payment_token": {"type": "string"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "save_card": {"type": "boolean"}}, "required": ["amount_cents", "currency", "payment_token"], "type": "object"}\n      },\n      "earlier": []\n    },\n    "payment.effect.save_card": {\n      "kind": "effect",\n      "writer": "payment",\n      "writes": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "off_session": {"type": "boolean"}, "payment_token": {"type": "string"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "save_card": {"type": "boolean"}}, "required": ["amount_cents", "currency", "off_session", "payment_token", "provider_id", "save_card"], "type": "object"},\n      "readers": {\n        "payment": {"properties": {"amount_cents": {"type": "integer"}, "currency": {"type": "string"}, "off_session": {"type": "boolean"}, "payment_token": {"type": "string"}, "provider_id": {"anyOf": [{"type": "string"}, {"type": "null"}]}, "save_card": {"type": "boolean"}}, "required": ["amount_cents", "currency", "payment_token"], "type": "object"}\n      },\n      "earlier": []\n    }\n  },\n  "accepted": [],\n  "known": []\n}\n	2027-01-06 06:55:05.261913+00
+\.
+
+
+--
 -- Data for Name: chassis_deleted; Type: TABLE DATA; Schema: public; Owner: payment_owner
 --
 
@@ -945,7 +951,7 @@ COPY public.chassis_deleted (link, subject) FROM stdin;
 --
 
 COPY public.chassis_erasures (id, partition, version, user_id, round, requested_by, requested_at, completed_at, due_at, last_subject, batch, reports, waiting_for, erased_at) FROM stdin;
-01a2e7fb-ee71-7184-980f-5e71249922cc	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]	2027-01-05 22:33:02.476034+00
+01a2e9c8-0ab4-72fc-ac30-f47628e95f43	0	7	refunded	7	\N	\N	\N	\N	\N	{}	{}	[]	2027-01-06 06:55:39.770901+00
 \.
 
 
@@ -954,19 +960,29 @@ COPY public.chassis_erasures (id, partition, version, user_id, round, requested_
 --
 
 COPY public.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-05 22:32:45.311176+00
-0002_retry_state	\N	2027-01-05 22:32:45.311176+00
-0003_effect_scheduling	\N	2027-01-05 22:32:45.311176+00
-0004_relay_recovery	\N	2027-01-05 22:32:45.311176+00
-0005_migration_files	\N	2027-01-05 22:32:45.311176+00
-0006_erasures	\N	2027-01-05 22:32:45.311176+00
-0007_sidecar_origin	\N	2027-01-05 22:32:45.311176+00
-0008_superseded_dead_letters	\N	2027-01-05 22:32:45.311176+00
-0009_migration_fingerprints	\N	2027-01-05 22:32:45.311176+00
-0010_erased_copies	\N	2027-01-05 22:32:45.311176+00
-0011_carried_rows	\N	2027-01-05 22:32:45.311176+00
-0012_subscriptions	\N	2027-01-05 22:32:45.311176+00
-0013_late_events	\N	2027-01-05 22:32:45.311176+00
+0001_retention	\N	2027-01-06 06:54:57.675743+00
+0002_retry_state	\N	2027-01-06 06:54:57.675743+00
+0003_effect_scheduling	\N	2027-01-06 06:54:57.675743+00
+0004_relay_recovery	\N	2027-01-06 06:54:57.675743+00
+0005_migration_files	\N	2027-01-06 06:54:57.675743+00
+0006_erasures	\N	2027-01-06 06:54:57.675743+00
+0007_sidecar_origin	\N	2027-01-06 06:54:57.675743+00
+0008_superseded_dead_letters	\N	2027-01-06 06:54:57.675743+00
+0009_migration_fingerprints	\N	2027-01-06 06:54:57.675743+00
+0010_erased_copies	\N	2027-01-06 06:54:57.675743+00
+0011_carried_rows	\N	2027-01-06 06:54:57.675743+00
+0012_subscriptions	\N	2027-01-06 06:54:57.675743+00
+0013_late_events	\N	2027-01-06 06:54:57.675743+00
+0014_one_state	0004_relay_recovery	2027-01-06 06:54:57.675743+00
+0015_contracts	\N	2027-01-06 06:54:57.675743+00
+\.
+
+
+--
+-- Data for Name: chassis_new_fields; Type: TABLE DATA; Schema: public; Owner: payment_owner
+--
+
+COPY public.chassis_new_fields (field) FROM stdin;
 \.
 
 
@@ -984,9 +1000,9 @@ COPY public.chassis_recovery (id, lost_at, cursor) FROM stdin;
 --
 
 COPY public.chassis_subscriptions (type, since) FROM stdin;
-erasure.requested.v1	2027-01-05 22:32:45.311176+00
-order.cancelled.v1	2027-01-05 22:32:45.311176+00
-order.placed.v1	2027-01-05 22:32:45.311176+00
+erasure.requested.v1	2027-01-06 06:54:57.675743+00
+order.cancelled.v1	2027-01-06 06:54:57.675743+00
+order.placed.v1	2027-01-06 06:54:57.675743+00
 \.
 
 
@@ -1003,24 +1019,25 @@ COPY public.debts (id, payment_id, name, how, refund) FROM stdin;
 --
 
 COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, correlation_id, causation_id, traceparent, attempt, untried, created_at, due_at, leased_until, give_up_at, done_at, outcome, tenant, background) FROM stdin;
-01a2e7fb-e8bf-7e88-b08f-e5fb61c0ec05	1	charge	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e7fb-e878-77a9-a962-74c10fdc8cd9	01a2e7fb-e8be-70b2-b4c4-60813a65f1bb	\N	1	0	2027-01-05 22:32:55.782977+00	2027-01-05 22:32:55.782977+00	\N	2027-01-05 22:33:25.782977+00	2027-01-05 22:32:55.881642+00	done	paid	f
-01a2e7fb-e8e7-7ae0-be1c-43326ca7a847	2	charge	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_declined"}	1	01a2e7fb-e8de-7372-ad5f-dfe99dec49ac	01a2e7fb-e8e6-738d-a865-b502fa4c113a	\N	1	0	2027-01-05 22:32:55.863845+00	2027-01-05 22:32:55.863845+00	\N	2027-01-05 22:33:25.863845+00	2027-01-05 22:32:55.947522+00	done	declined	f
-01a2e7fb-e90a-7156-81fd-b5b04601e2fe	3	charge	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e7fb-e901-71bb-b0c7-2b4cecff1a6e	01a2e7fb-e909-704c-acbe-10b1face8547	\N	1	0	2027-01-05 22:32:55.863845+00	2027-01-05 22:32:55.863845+00	\N	2027-01-05 22:33:25.863845+00	2027-01-05 22:32:55.947522+00	done	unreachable	f
-01a2e7fb-e956-78d6-8fa8-733cbd191644	5	charge	01a2e7fb-e93a-7624-b315-8e5394f6daf7	01a2e7fb-e93a-7624-b315-8e5394f6daf7	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_slow"}	3	01a2e7fb-e93a-7624-b315-8e523a32e99d	01a2e7fb-e955-759f-8007-2ea9d6f0cd51	\N	1	0	2027-01-05 22:32:55.931487+00	2027-01-05 22:32:55.931487+00	2027-01-05 22:33:05.943623+00	2027-01-05 22:33:25.931487+00	2027-01-05 22:32:55.964928+00	superseded	voided	f
-01a2e7fb-e97a-73f3-b5a4-2326fd33d2be	6	void	01a2e7fb-e93a-7624-b315-8e5394f6daf7	01a2e7fb-e93a-7624-b315-8e5394f6daf7	{"provider_id": null}	3	01a2e7fb-e973-7275-85a3-6dae9d004e42	01a2e7fb-e979-723d-a8d3-0998647a9426	\N	1	0	2027-01-05 22:32:55.964928+00	2027-01-05 22:32:55.964928+00	\N	\N	2027-01-05 22:32:56.058891+00	done	\N	f
-01a2e7fb-e92c-7d37-aa6f-a8b7840208af	4	charge	01a2e7fb-e920-706d-8d3e-8f166da98048	01a2e7fb-e920-706d-8d3e-8f166da98048	{}	0	01a2e7fb-e91f-774f-87f3-6dcabd65b39a	01a2e7fb-e92b-76b5-a7fa-6d450d22a24b	\N	1	0	2027-01-05 22:32:55.884646+00	2027-01-05 22:32:55.884646+00	\N	2027-01-05 22:33:25.884646+00	2027-01-05 22:32:55.947522+00	done	refunded	f
-01a2e7fb-ea9e-7120-b438-0940e6230f20	7	refund	01a2e7fb-e920-706d-8d3e-8f166da98048	01a2e7fb-e920-706d-8d3e-8f166da98048	{}	0	01a2e7fb-ea87-77b0-8d77-917dafdd1525	01a2e7fb-ea9d-7709-9a28-16b63b813eb9	\N	1	0	2027-01-05 22:32:56.263438+00	2027-01-05 22:32:56.263438+00	\N	\N	2027-01-05 22:32:56.310158+00	done	\N	f
-01a2e7fc-0c2d-7b41-9bf6-ecedb349537d	8	charge	01a2e7fc-0c25-73f1-94ad-95481246f716	01a2e7fc-0c25-73f1-94ad-95481246f716	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	2	01a2e7fc-0c25-73f1-94ad-9547f80c1347	01a2e7fc-0c2c-7060-b6c8-563e1b4cdfbd	\N	1	0	2027-01-05 22:33:04.842452+00	2027-01-05 22:33:04.842452+00	\N	2027-01-05 22:33:34.842452+00	2027-01-05 22:33:04.895246+00	done	authenticated	f
-01a2e7fc-0c4e-76a2-9fd4-5a750e442d2b	9	charge	01a2e7fc-0c3b-77cf-9632-0919abcc8610	01a2e7fc-0c3b-77cf-9632-0919abcc8610	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	0	01a2e7fc-0c3b-77cf-9632-09186a7ee255	01a2e7fc-0c4d-70bf-b456-73daeeb645a1	\N	1	0	2027-01-05 22:33:04.918364+00	2027-01-05 22:33:04.918364+00	\N	2027-01-05 22:33:34.918364+00	2027-01-05 22:33:04.990231+00	done	authenticating	f
-01a2e7fc-0c8b-7bfe-8cfd-fa54bef488bc	10	charge	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	0	01a2e7fc-0c7e-7029-adfa-2bce5b83a791	01a2e7fc-0c8a-7081-b45e-5f70090bce70	\N	1	0	2027-01-05 22:33:04.94356+00	2027-01-05 22:33:04.94356+00	\N	2027-01-05 22:33:34.94356+00	2027-01-05 22:33:05.045958+00	done	awaiting-refund	f
-01a2e7fc-0db9-7b4f-a2f7-ecc8e32ff83e	11	check	01a2e7fc-0c25-73f1-94ad-95481246f716	01a2e7fc-0c25-73f1-94ad-95481246f716	{"polls": 0, "trigger": "webhook", "is_final": false, "is_unpaid": true, "rejection": "", "provider_id": "ch_8d7fce4510ebd96dd89e2609"}	2	01a2e7fc-0dce-73c1-b785-d1a5dbf4527e	\N	\N	1	0	2027-01-05 22:33:05.324835+00	2027-01-05 22:33:05.324835+00	\N	\N	2027-01-05 22:33:05.4202+00	done	\N	f
-01a2e7fc-0f59-7a38-b2d6-4190b4893072	12	refund	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	{"read_only": false, "provider_id": "ch_9e49c13b0746752be504e2e6"}	0	01a2e7fc-0f4e-774b-a60f-c5ab926ba7fb	01a2e7fc-0f58-737f-a05c-6a7f2ab50904	\N	1	0	2027-01-05 22:33:05.648553+00	2027-01-05 22:33:05.648553+00	\N	\N	2027-01-05 22:33:05.705436+00	done	\N	f
-01a2e7fc-1072-7487-b482-e69587842e02	13	charge	01a2e7fc-1067-75a9-8bf2-fc013465df4e	01a2e7fc-1067-75a9-8bf2-fc013465df4e	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e7fc-1066-709c-a7a3-8ca6ceb7a424	01a2e7fc-1071-7002-b9e3-7af774fa52e4	\N	1	0	2027-01-05 22:33:05.934+00	2027-01-05 22:33:05.934+00	\N	2027-01-05 22:33:35.934+00	2027-01-05 22:33:05.968625+00	done	refunding	f
-01a2e7fc-13bd-7a6a-a4e6-5ab8898cbf6c	18	charge	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e7fc-13b1-747a-8b65-26e4b96496c7	01a2e7fc-13bc-701d-9d49-112c1a831bb8	\N	1	0	2027-01-05 22:33:06.777464+00	2027-01-05 22:33:06.777464+00	2027-01-05 22:33:16.784508+00	2027-01-05 22:33:36.777464+00	2027-01-05 22:33:06.864845+00	superseded	voiding	f
-01a2e7fc-1442-75dc-812b-155bfdc82543	20	refund	01a2e7fc-1067-75a9-8bf2-fc013465df4e	01a2e7fc-1067-75a9-8bf2-fc013465df4e	{"read_only": false, "provider_id": "ch_1c0f9bb6f70b0ce09f0d6cc0"}	2	01a2e7fc-143b-772c-8cae-b477b767c2e9	01a2e7fc-1441-7670-8913-4b69e7be9380	\N	2	0	2027-01-05 22:33:06.944784+00	2027-01-05 22:33:12.22933+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Refunder.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
-01a2e7fc-1fd8-76cf-a3cc-a3d0fb73927f	25	check	01a2e7fc-0c3b-77cf-9632-0919abcc8610	01a2e7fc-0c3b-77cf-9632-0919abcc8610	{"polls": 1, "trigger": "poll", "is_final": false, "is_unpaid": true, "rejection": "", "provider_id": "ch_eb6f779c622b33a304943c48"}	0	01a2e7fc-0c3b-77cf-9632-09186a7ee255	\N	\N	1	0	2027-01-05 22:33:10.004174+00	2027-01-05 22:33:12.095982+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Checker.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	t
-01a2e7fc-1398-7138-a8aa-856b815a5ddd	17	charge	01a2e7fc-138e-716e-9f0f-174856e1afa5	01a2e7fc-138e-716e-9f0f-174856e1afa5	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e7fc-138a-7611-9245-f24e4c25c8d5	01a2e7fc-1397-76f3-b714-b37692bd7161	\N	2	0	2027-01-05 22:33:06.745938+00	2027-01-05 22:33:11.433931+00	\N	2027-01-05 22:33:36.745938+00	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Charger.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	charging	f
-01a2e7fc-1413-79a3-871a-1ca152f55922	19	void	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	{"provider_id": null}	2	01a2e7fc-1407-77d8-85c8-8bbd20be90a8	01a2e7fc-1412-751d-9f23-76f4fc6ba4e2	\N	2	0	2027-01-05 22:33:06.864845+00	2027-01-05 22:33:11.908751+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set Voider.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
+01a2e9c7-fb7b-77b2-bd25-bb1728300d1b	5	charge	01a2e9c7-fb66-748f-8cf1-672811abca8d	01a2e9c7-fb66-748f-8cf1-672811abca8d	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_slow"}	1	01a2e9c7-fb65-73d0-a521-63963c7597bb	01a2e9c7-fb7a-7079-bb80-96a0c1ccc0f9	\N	1	0	2027-01-06 06:55:27.361902+00	2027-01-06 06:55:27.361902+00	2027-01-06 06:55:37.426624+00	2027-01-06 06:55:57.361902+00	2027-01-06 06:55:27.533277+00	superseded	voided	f
+01a2e9c7-f892-7b82-9731-226d6dceff66	1	charge	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e9c7-f7a7-7214-9b45-ff41ffc3d192	01a2e9c7-f891-76ca-8e7b-bc247a3f116c	\N	1	0	2027-01-06 06:55:26.722364+00	2027-01-06 06:55:26.722364+00	\N	2027-01-06 06:55:56.722364+00	2027-01-06 06:55:27.465959+00	done	paid	f
+01a2e9c7-f9a7-77d2-8b2f-71cb1690ed2f	2	charge	01a2e9c7-f98a-702e-8881-e7dea3a6088d	01a2e9c7-f98a-702e-8881-e7dea3a6088d	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_declined"}	1	01a2e9c7-f97a-7415-a1af-41949e5b53d3	01a2e9c7-f9a6-74a9-a556-72f59548b21f	\N	1	0	2027-01-06 06:55:27.361902+00	2027-01-06 06:55:27.361902+00	\N	2027-01-06 06:55:57.361902+00	2027-01-06 06:55:28.068359+00	done	declined	f
+01a2e9c7-fa54-73be-980a-5995da1b1235	3	charge	01a2e9c7-fa36-7662-b07e-d8be0818339a	01a2e9c7-fa36-7662-b07e-d8be0818339a	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e9c7-fa2e-7320-accb-6e17f9e30df7	01a2e9c7-fa53-70a0-9a30-6b3bca63c8c1	\N	1	0	2027-01-06 06:55:27.361902+00	2027-01-06 06:55:27.361902+00	\N	2027-01-06 06:55:57.361902+00	2027-01-06 06:55:28.068359+00	done	unreachable	f
+01a2e9c7-fc31-7aac-9b60-8f2945b66b8c	6	void	01a2e9c7-fb66-748f-8cf1-672811abca8d	01a2e9c7-fb66-748f-8cf1-672811abca8d	{"provider_id": null}	1	01a2e9c7-fbff-74dc-9e6a-9f7d4d74620b	01a2e9c7-fc30-7185-bfdd-4db715f598c7	\N	1	0	2027-01-06 06:55:27.533277+00	2027-01-06 06:55:27.533277+00	\N	\N	2027-01-06 06:55:28.298385+00	done	\N	f
+01a2e9c7-fb0b-7231-bf94-41b9a66b0b0c	4	charge	01a2e9c7-fae9-736c-9ab7-6e54083504b8	01a2e9c7-fae9-736c-9ab7-6e54083504b8	{}	0	01a2e9c7-fae6-76d5-a743-7ddeaf7c7833	01a2e9c7-fb0a-755c-9197-80ca3cae0c9e	\N	1	0	2027-01-06 06:55:27.361902+00	2027-01-06 06:55:27.361902+00	\N	2027-01-06 06:55:57.361902+00	2027-01-06 06:55:28.068359+00	done	refunded	f
+01a2e9c8-02fb-7bad-81b3-7099238efe29	7	refund	01a2e9c7-fae9-736c-9ab7-6e54083504b8	01a2e9c7-fae9-736c-9ab7-6e54083504b8	{}	0	01a2e9c8-02eb-70cc-9d7c-a87583d8d301	01a2e9c8-02fa-708d-9ab1-5951e7719b60	\N	1	0	2027-01-06 06:55:29.110607+00	2027-01-06 06:55:29.110607+00	\N	\N	2027-01-06 06:55:29.396341+00	done	\N	f
+01a2e9c8-3eac-7e76-8658-095513d8bcb4	8	charge	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	1	01a2e9c8-3e86-75f8-aec6-117b3438ba67	01a2e9c8-3eab-7321-852f-e83d5277ed39	\N	1	0	2027-01-06 06:55:44.37611+00	2027-01-06 06:55:44.37611+00	\N	2027-01-06 06:56:14.37611+00	2027-01-06 06:55:44.452374+00	done	authenticated	f
+01a2e9c8-3f1b-78e8-b459-88dab1e0815a	9	charge	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_3ds"}	2	01a2e9c8-3ee7-716a-a09d-038ed913e7c0	01a2e9c8-3f1a-73ca-891c-d5eb13dbaa86	\N	1	0	2027-01-06 06:55:44.484724+00	2027-01-06 06:55:44.484724+00	\N	2027-01-06 06:56:14.484724+00	2027-01-06 06:55:44.677285+00	done	authenticating	f
+01a2e9c8-3f66-7035-b6ee-dca471ba1648	10	charge	01a2e9c8-3f47-744a-bdfd-96c10074c862	01a2e9c8-3f47-744a-bdfd-96c10074c862	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	2	01a2e9c8-3f46-767a-a236-9856078f1b71	01a2e9c8-3f65-70ba-a987-9e488c562964	\N	1	0	2027-01-06 06:55:44.654351+00	2027-01-06 06:55:44.654351+00	\N	2027-01-06 06:56:14.654351+00	2027-01-06 06:55:44.783666+00	done	awaiting-refund	f
+01a2e9c8-438b-7993-93a7-bd8a12206c7a	11	check	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	{"polls": 0, "trigger": "webhook", "is_final": false, "is_unpaid": true, "rejection": "", "provider_id": "ch_c9f6619f143ce00ad7d2b46e"}	1	01a2e9c8-439f-77a5-b81e-e51311bf5bcc	\N	\N	1	0	2027-01-06 06:55:45.838381+00	2027-01-06 06:55:45.838381+00	\N	\N	2027-01-06 06:55:46.207336+00	done	\N	f
+01a2e9c8-47c8-7ce2-a11d-e2a7c94530b1	12	refund	01a2e9c8-3f47-744a-bdfd-96c10074c862	01a2e9c8-3f47-744a-bdfd-96c10074c862	{"read_only": false, "provider_id": "ch_e9c9fb93e9cdcdb157c55b93"}	2	01a2e9c8-47b3-7460-96eb-6590726c98d8	01a2e9c8-47c7-7596-9e9d-31d6d2de405c	\N	1	0	2027-01-06 06:55:46.686118+00	2027-01-06 06:55:46.686118+00	\N	\N	2027-01-06 06:55:46.809058+00	done	\N	f
+01a2e9c8-494c-77f6-b0d8-9ba23eeec590	13	charge	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e9c8-4945-736d-98eb-b0f4968ba24b	01a2e9c8-494b-7630-ab85-bdc88181cdf3	\N	1	0	2027-01-06 06:55:47.049294+00	2027-01-06 06:55:47.049294+00	\N	2027-01-06 06:56:17.049294+00	2027-01-06 06:55:47.134385+00	done	refunding	f
+01a2e9c8-4ec2-7219-816a-dc8a34bd9f50	18	charge	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e9c8-4ea8-72c3-8833-2d6e3d5cb681	01a2e9c8-4ec1-77f7-ad22-324625643117	\N	1	0	2027-01-06 06:55:48.461484+00	2027-01-06 06:55:48.461484+00	2027-01-06 06:55:58.469862+00	2027-01-06 06:56:18.461484+00	2027-01-06 06:55:48.594408+00	superseded	voiding	f
+01a2e9c8-4f4e-79f2-9f11-2efab1f7c91b	19	void	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	{"provider_id": null}	1	01a2e9c8-4f43-76b0-9f63-ff1f3233c2e5	01a2e9c8-4f4d-752d-b7e4-da6bd980f071	\N	2	0	2027-01-06 06:55:48.594408+00	2027-01-06 06:55:53.231878+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set ProviderCall.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
+01a2e9c8-4f77-7421-bee4-de38e64a5fec	20	refund	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	{"read_only": false, "provider_id": "ch_9a95ba33c8b59739080221e0"}	1	01a2e9c8-4f6e-7532-9406-0c43966136fe	01a2e9c8-4f76-718f-81e5-773d824c31f7	\N	2	0	2027-01-06 06:55:48.696574+00	2027-01-06 06:55:53.264756+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set ProviderCall.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	f
+01a2e9c8-4e64-7961-988c-d5bf2d615a7a	17	charge	01a2e9c8-4e58-72db-8aa3-180263cd9685	01a2e9c8-4e58-72db-8aa3-180263cd9685	{"currency": "EUR", "save_card": false, "off_session": false, "provider_id": null, "amount_cents": 4500, "payment_token": "tok_ok"}	1	01a2e9c8-4e57-76c4-992e-bb5750e40b35	01a2e9c8-4e63-704b-a3ba-3d40280f8f04	\N	2	0	2027-01-06 06:55:48.370857+00	2027-01-06 06:55:53.484252+00	\N	2027-01-06 06:56:18.370857+00	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set ProviderCall.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	charging	f
+01a2e9c8-5b52-752c-8f63-6d5de78b2f3a	25	check	01a2e9c8-3f47-744a-bdfd-96c10074c862	01a2e9c8-3f47-744a-bdfd-96c10074c862	{"polls": 1, "trigger": "poll", "is_final": false, "is_unpaid": false, "rejection": "", "provider_id": "ch_e9c9fb93e9cdcdb157c55b93"}	2	01a2e9c8-47b3-7460-96eb-6590726c98d8	\N	\N	1	0	2027-01-06 06:55:51.821589+00	2027-01-06 06:55:53.878393+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set ProviderCall.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	t
+01a2e9c8-52a5-7da5-9c46-cc5071385bab	23	check	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	{"polls": 1, "trigger": "poll", "is_final": false, "is_unpaid": true, "rejection": "", "provider_id": "ch_f92b2d81b67bd5b0310ac9c5"}	2	01a2e9c8-3ee7-716a-a09d-038ed913e7c0	\N	\N	2	0	2027-01-06 06:55:49.712813+00	2027-01-06 06:55:54.002532+00	\N	\N	\N	TimeoutError: the call has exceeded its timeout of 2 s; if it needs longer, set ProviderCall.perform_timeout_seconds, or raise the timeout of the guard 'provider' (by default QS_EFFECT_TIMEOUT_SECONDS)	\N	t
 \.
 
 
@@ -1029,7 +1046,7 @@ COPY public.effects (id, seq, kind, subject, aggregate_id, payload, partition, c
 --
 
 COPY public.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-05 22:33:11.332347+00	1
+1	2027-01-06 06:55:48.640744+00	1
 \.
 
 
@@ -1038,41 +1055,40 @@ COPY public.heartbeat (id, at, timeline) FROM stdin;
 --
 
 COPY public.idempotency (caller, route, key, command_id, request_hash, status, headers, body, seen, created_at) FROM stdin;
-	relay	marker	1977aa18-f80f-44c8-88c8-163128a52250	\\x	\N	{}	\N	1	infinity
 \.
 
 
 --
--- Data for Name: inbox_20270105; Type: TABLE DATA; Schema: public; Owner: payment_owner
+-- Data for Name: inbox_20270106; Type: TABLE DATA; Schema: public; Owner: payment_owner
 --
 
-COPY public.inbox_20270105 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
-01a2e7fb-e8be-70b2-b4c4-60813a65f1bb	1	order	order.placed.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	1	1	2027-01-05 22:32:55.782977+00
-01a2e7fb-e8e6-738d-a865-b502fa4c113a	2	order	order.placed.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	1	2027-01-05 22:32:55.863845+00
-01a2e7fb-e909-704c-acbe-10b1face8547	3	order	order.placed.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	1	2027-01-05 22:32:55.863845+00
-01a2e7fb-e92b-76b5-a7fa-6d450d22a24b	4	order	order.placed.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	1	2027-01-05 22:32:55.884646+00
-01a2e7fb-e955-759f-8007-2ea9d6f0cd51	5	order	order.placed.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	1	1	2027-01-05 22:32:55.931487+00
-01a2e7fb-e979-723d-a8d3-0998647a9426	6	order	order.cancelled.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	2	1	2027-01-05 22:32:55.964928+00
-01a2e7fb-e8e9-7009-85d4-7c6ab1eab5bd	7	order	order.cancelled.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	2	1	2027-01-05 22:32:56.114775+00
-01a2e7fb-ea9d-7709-9a28-16b63b813eb9	8	order	order.cancelled.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	3	1	2027-01-05 22:32:56.263438+00
-01a2e7fb-efe9-7525-a659-31e5fa176d84	9	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	1	1	2027-01-05 22:32:57.626674+00
-01a2e7fb-f7c3-7776-af6e-1161f0ccbab0	10	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	2	1	2027-01-05 22:32:59.636216+00
-01a2e7fb-fb2f-76bd-a1e9-b3faf28554b7	11	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	3	1	2027-01-05 22:33:00.516306+00
-01a2e7fb-ffab-75bc-af90-32ef31a71445	12	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	4	1	2027-01-05 22:33:01.643753+00
-01a2e7fc-02ee-77d5-b3d7-f33a6bba37b6	13	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	5	1	2027-01-05 22:33:02.476034+00
-01a2e7fc-06d6-703a-a6fb-3d72ff253f4d	14	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	6	1	2027-01-05 22:33:03.463823+00
-01a2e7fc-0ad6-766e-b2e4-528e8ace37bf	15	order	erasure.requested.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	7	1	2027-01-05 22:33:04.512322+00
-01a2e7fc-0c2c-7060-b6c8-563e1b4cdfbd	16	order	order.placed.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	1	1	2027-01-05 22:33:04.842452+00
-01a2e7fc-0c4d-70bf-b456-73daeeb645a1	17	order	order.placed.v1	01a2e7fc-0c3b-77cf-9632-0919abcc8610	1	1	2027-01-05 22:33:04.918364+00
-01a2e7fc-0c8a-7081-b45e-5f70090bce70	18	order	order.placed.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	1	2027-01-05 22:33:04.94356+00
-01a2e7fc-0db8-7bab-9542-8fa39c162678	19	webhook:provider	charge.updated	01a2e7fc-0c25-73f1-94ad-95481246f716	0	1	2027-01-05 22:33:05.324835+00
-01a2e7fc-0f58-737f-a05c-6a7f2ab50904	20	order	order.cancelled.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	3	1	2027-01-05 22:33:05.648553+00
-01a2e7fc-1071-7002-b9e3-7af774fa52e4	21	order	order.placed.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	1	1	2027-01-05 22:33:05.934+00
-01a2e7fc-11b4-741a-814b-4a9093fd947b	23	order	order.placed.v1	01a2e7fc-11a8-70f6-bb81-060ed9da6d67	1	1	2027-01-05 22:33:06.267849+00
-01a2e7fc-1397-76f3-b714-b37692bd7161	24	order	order.placed.v1	01a2e7fc-138e-716e-9f0f-174856e1afa5	1	1	2027-01-05 22:33:06.745938+00
-01a2e7fc-13bc-701d-9d49-112c1a831bb8	25	order	order.placed.v1	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	1	1	2027-01-05 22:33:06.777464+00
-01a2e7fc-1412-751d-9f23-76f4fc6ba4e2	26	order	order.cancelled.v1	01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	2	1	2027-01-05 22:33:06.864845+00
-01a2e7fc-1441-7670-8913-4b69e7be9380	27	order	order.cancelled.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	3	1	2027-01-05 22:33:06.944784+00
+COPY public.inbox_20270106 (id, "position", source, type, subject, sequence, seen, handled_at) FROM stdin;
+01a2e9c7-f891-76ca-8e7b-bc247a3f116c	1	order	order.placed.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	1	1	2027-01-06 06:55:26.722364+00
+01a2e9c7-f9a6-74a9-a556-72f59548b21f	2	order	order.placed.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	1	2027-01-06 06:55:27.361902+00
+01a2e9c7-fa53-70a0-9a30-6b3bca63c8c1	3	order	order.placed.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	1	1	2027-01-06 06:55:27.361902+00
+01a2e9c7-fb0a-755c-9197-80ca3cae0c9e	4	order	order.placed.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	1	2027-01-06 06:55:27.361902+00
+01a2e9c7-fb7a-7079-bb80-96a0c1ccc0f9	5	order	order.placed.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	1	1	2027-01-06 06:55:27.361902+00
+01a2e9c7-fc30-7185-bfdd-4db715f598c7	6	order	order.cancelled.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	2	1	2027-01-06 06:55:27.533277+00
+01a2e9c7-f9a9-7b08-b593-cddb3e9f1750	7	order	order.cancelled.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	2	1	2027-01-06 06:55:28.610371+00
+01a2e9c8-02fa-708d-9ab1-5951e7719b60	8	order	order.cancelled.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	3	1	2027-01-06 06:55:29.110607+00
+01a2e9c8-0e26-70d5-af4e-7b1613dca62a	9	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	1	1	2027-01-06 06:55:31.949303+00
+01a2e9c8-1564-730f-b331-61c8aa2b6658	10	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	2	1	2027-01-06 06:55:33.798354+00
+01a2e9c8-1c95-778e-87e9-870d56df2259	11	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	3	1	2027-01-06 06:55:35.684468+00
+01a2e9c8-2472-77bd-a1a0-0dd95d4273fd	12	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	4	1	2027-01-06 06:55:37.68305+00
+01a2e9c8-2caa-706e-a854-cdf2e8efb29d	13	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	5	1	2027-01-06 06:55:39.770901+00
+01a2e9c8-3449-768c-bfb8-862ce107587d	14	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	6	1	2027-01-06 06:55:41.689978+00
+01a2e9c8-3bc0-75a0-a912-a316fa9ed7ba	15	order	erasure.requested.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	7	1	2027-01-06 06:55:43.716374+00
+01a2e9c8-3eab-7321-852f-e83d5277ed39	16	order	order.placed.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	1	2027-01-06 06:55:44.37611+00
+01a2e9c8-3f1a-73ca-891c-d5eb13dbaa86	17	order	order.placed.v1	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	1	1	2027-01-06 06:55:44.484724+00
+01a2e9c8-3f65-70ba-a987-9e488c562964	18	order	order.placed.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	1	2027-01-06 06:55:44.654351+00
+01a2e9c8-438a-738e-af2b-a27d887622ac	19	webhook:provider	charge.updated	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	0	1	2027-01-06 06:55:45.838381+00
+01a2e9c8-47c7-7596-9e9d-31d6d2de405c	20	order	order.cancelled.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	3	1	2027-01-06 06:55:46.686118+00
+01a2e9c8-494b-7630-ab85-bdc88181cdf3	21	order	order.placed.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	1	2027-01-06 06:55:47.049294+00
+01a2e9c8-4aff-7541-9f39-02d80ba427b8	23	order	order.placed.v1	01a2e9c8-4af4-76e1-822c-dfda136efdc4	1	1	2027-01-06 06:55:47.544756+00
+01a2e9c8-4e63-704b-a3ba-3d40280f8f04	24	order	order.placed.v1	01a2e9c8-4e58-72db-8aa3-180263cd9685	1	1	2027-01-06 06:55:48.370857+00
+01a2e9c8-4ec1-77f7-ad22-324625643117	25	order	order.placed.v1	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	1	1	2027-01-06 06:55:48.461484+00
+01a2e9c8-4f4d-752d-b7e4-da6bd980f071	26	order	order.cancelled.v1	01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	2	1	2027-01-06 06:55:48.594408+00
+01a2e9c8-4f76-718f-81e5-773d824c31f7	27	order	order.cancelled.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	3	1	2027-01-06 06:55:48.696574+00
 \.
 
 
@@ -1101,28 +1117,28 @@ COPY public.members (name, available, since, expires_at) FROM stdin;
 
 
 --
--- Data for Name: outbox_20270105; Type: TABLE DATA; Schema: public; Owner: payment_owner
+-- Data for Name: outbox_20270106; Type: TABLE DATA; Schema: public; Owner: payment_owner
 --
 
-COPY public.outbox_20270105 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
-01a2e7fb-e8c0-703f-8395-1962981949d8	1	2	payment.captured.v1	01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e7fb-e878-77a9-a962-74c10fdc8cd9	01a2e7fb-e8be-70b2-b4c4-60813a65f1bb	\N	2027-01-05 22:32:55.881642+00	2027-01-05 22:32:55.881642+00	f
-01a2e7fb-e8e8-77d4-9c89-728cb213e9ee	2	1	payment.declined.v1	01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	{"reason": "card_declined", "reference": ""}	01a2e7fb-e8de-7372-ad5f-dfe99dec49ac	01a2e7fb-e8e6-738d-a865-b502fa4c113a	\N	2027-01-05 22:32:55.947522+00	2027-01-05 22:32:55.947522+00	f
-01a2e7fb-e90b-7550-a393-12a7afc9f8d1	3	1	payment.captured.v1	01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e7fb-e901-71bb-b0c7-2b4cecff1a6e	01a2e7fb-e909-704c-acbe-10b1face8547	\N	2027-01-05 22:32:55.947522+00	2027-01-05 22:32:55.947522+00	f
-01a2e7fb-e92d-7361-b79b-35f2037d03e0	4	0	payment.captured.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e7fb-e91f-774f-87f3-6dcabd65b39a	01a2e7fb-e92b-76b5-a7fa-6d450d22a24b	\N	2027-01-05 22:32:55.947522+00	2027-01-05 22:32:55.947522+00	f
-01a2e7fb-e97b-78ef-b97c-dd271aee5f23	5	3	payment.voided.v1	01a2e7fb-e93a-7624-b315-8e5394f6daf7	1	{"reference": ""}	01a2e7fb-e973-7275-85a3-6dae9d004e42	01a2e7fb-e979-723d-a8d3-0998647a9426	\N	2027-01-05 22:32:56.058891+00	2027-01-05 22:32:56.058891+00	f
-01a2e7fb-efea-74b5-a94c-38bbbe7aae2c	7	0	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e7fb-ef23-7524-95c1-26b3a0e375ab	01a2e7fb-efe9-7525-a659-31e5fa176d84	\N	2027-01-05 22:32:57.626674+00	2027-01-05 22:32:57.626674+00	f
-01a2e7fb-f7c4-77d5-9cf8-fbe470f02f3a	8	0	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e7fb-f6f1-718b-9ae0-2fa7be1bd450	01a2e7fb-f7c3-7776-af6e-1161f0ccbab0	\N	2027-01-05 22:32:59.636216+00	2027-01-05 22:32:59.636216+00	f
-01a2e7fb-fb30-766e-ab3c-a0571acf3f11	9	0	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	3	{"round": 3, "report": {"sent": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "payment.captured.v1", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "2027-01-05T22:32:55.947522Z", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "2027-01-05T22:32:56.310158Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e7fb-e92b-76b5-a7fa-6d450d22a24b": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order"}, "upcoming": [], "unfinished": []}}	01a2e7fb-fadb-77b9-97f9-a60ed321bc16	01a2e7fb-fb2f-76bd-a1e9-b3faf28554b7	\N	2027-01-05 22:33:00.516306+00	2027-01-05 22:33:00.516306+00	f
-01a2e7fb-ffac-7aed-bef1-b8586d9b6ccd	10	0	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	4	{"round": 4, "report": {"sent": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "payment.captured.v1", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "2027-01-05T22:32:55.947522Z", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "2027-01-05T22:32:56.310158Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e7fb-e92b-76b5-a7fa-6d450d22a24b": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order"}, "upcoming": [], "unfinished": []}}	01a2e7fb-febf-767b-aa84-9f78bee2de64	01a2e7fb-ffab-75bc-af90-32ef31a71445	\N	2027-01-05 22:33:01.643753+00	2027-01-05 22:33:01.643753+00	f
-01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8	6	0	payment.refunded.v1	01a2e7fb-e920-706d-8d3e-8f166da98048	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "reference": "", "amount_cents": 4500}	01a2e7fb-ea87-77b0-8d77-917dafdd1525	01a2e7fb-ea9d-7709-9a28-16b63b813eb9	\N	2027-01-05 22:32:56.310158+00	2027-01-05 22:32:56.310158+00	f
-01a2e7fc-0c4f-7461-b84f-1da813d60835	15	0	payment.action_required.v1	01a2e7fc-0c3b-77cf-9632-0919abcc8610	1	{"url": "http://localhost:8191/bank/ch_eb6f779c622b33a304943c48", "reference": "", "ttl_seconds": 600.0, "client_secret": null}	01a2e7fc-0c3b-77cf-9632-09186a7ee255	01a2e7fc-0c4d-70bf-b456-73daeeb645a1	\N	2027-01-05 22:33:04.990231+00	2027-01-05 22:33:04.990231+00	f
-01a2e7fc-02ef-7827-9be9-f54e43c3baf4	11	0	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	5	{"round": 5, "report": {"sent": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "payment.captured.v1", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "2027-01-05T22:32:55.947522Z", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "2027-01-05T22:32:56.310158Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e7fb-e92b-76b5-a7fa-6d450d22a24b": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order"}, "upcoming": [], "unfinished": []}}	01a2e7fc-02a5-7354-ae5e-b6434fc1a1b1	01a2e7fc-02ee-77d5-b3d7-f33a6bba37b6	\N	2027-01-05 22:33:02.476034+00	2027-01-05 22:33:02.476034+00	f
-01a2e7fc-06d7-7800-868a-b30304107397	12	0	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	6	{"round": 6, "report": {"sent": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "payment.captured.v1", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "payment.refunded.v1"}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {"01a2e7fb-e92d-7361-b79b-35f2037d03e0": "2027-01-05T22:32:55.947522Z", "01a2e7fb-ea9f-7c13-b262-2f1cfcadb6e8": "2027-01-05T22:32:56.310158Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e7fb-e92b-76b5-a7fa-6d450d22a24b": "order", "01a2e7fb-ea9d-7709-9a28-16b63b813eb9": "order"}, "upcoming": [], "unfinished": []}}	01a2e7fc-0691-70ed-9d79-2141fd7fe576	01a2e7fc-06d6-703a-a6fb-3d72ff253f4d	\N	2027-01-05 22:33:03.463823+00	2027-01-05 22:33:03.463823+00	f
-01a2e7fc-0ad7-76ae-8a88-c197b3e7cfcb	13	0	payment.erasure_reported.v1	01a2e7fb-ee71-7184-980f-5e71249922cc	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e7fb-bfff-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e7fc-0a75-761b-a5d6-5e5e27bc9f86	01a2e7fc-0ad6-766e-b2e4-528e8ace37bf	\N	2027-01-05 22:33:04.512322+00	2027-01-05 22:33:04.512322+00	f
-01a2e7fc-0c2e-78d6-8c1b-4b7e2daa0d2d	14	2	payment.action_required.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	1	{"url": "http://localhost:8191/bank/ch_8d7fce4510ebd96dd89e2609", "reference": "", "ttl_seconds": 600.0, "client_secret": null}	01a2e7fc-0c25-73f1-94ad-9547f80c1347	01a2e7fc-0c2c-7060-b6c8-563e1b4cdfbd	\N	2027-01-05 22:33:04.895246+00	2027-01-05 22:33:04.895246+00	f
-01a2e7fc-0c8c-7220-a954-7ff278d36c0b	16	0	payment.captured.v1	01a2e7fc-0c7f-751c-99b3-e7da71a368f0	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e7fc-0c7e-7029-adfa-2bce5b83a791	01a2e7fc-0c8a-7081-b45e-5f70090bce70	\N	2027-01-05 22:33:05.045958+00	2027-01-05 22:33:05.045958+00	f
-01a2e7fc-0dba-7dc6-b9cc-0c2e0a3992f7	17	2	payment.captured.v1	01a2e7fc-0c25-73f1-94ad-95481246f716	2	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e7fc-0dce-73c1-b785-d1a5dbf4527e	\N	\N	2027-01-05 22:33:05.4202+00	2027-01-05 22:33:05.4202+00	f
-01a2e7fc-1073-7793-bc32-a10201e91a6c	18	2	payment.captured.v1	01a2e7fc-1067-75a9-8bf2-fc013465df4e	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e7fc-1066-709c-a7a3-8ca6ceb7a424	01a2e7fc-1071-7002-b9e3-7af774fa52e4	\N	2027-01-05 22:33:05.968625+00	2027-01-05 22:33:05.968625+00	f
+COPY public.outbox_20270106 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
+01a2e9c7-f893-7fa1-8b75-aafb0aadbd0e	1	2	payment.captured.v1	01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e9c7-f7a7-7214-9b45-ff41ffc3d192	01a2e9c7-f891-76ca-8e7b-bc247a3f116c	\N	2027-01-06 06:55:27.465959+00	2027-01-06 06:55:27.465959+00	f
+01a2e9c7-f9a8-744a-9daf-0c9c23523ede	2	1	payment.declined.v1	01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	{"reason": "card_declined", "reference": ""}	01a2e9c7-f97a-7415-a1af-41949e5b53d3	01a2e9c7-f9a6-74a9-a556-72f59548b21f	\N	2027-01-06 06:55:28.068359+00	2027-01-06 06:55:28.068359+00	f
+01a2e9c7-fa55-7ea9-bc9a-b365a964af42	3	2	payment.captured.v1	01a2e9c7-fa36-7662-b07e-d8be0818339a	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e9c7-fa2e-7320-accb-6e17f9e30df7	01a2e9c7-fa53-70a0-9a30-6b3bca63c8c1	\N	2027-01-06 06:55:28.068359+00	2027-01-06 06:55:28.068359+00	f
+01a2e9c7-fb0c-7887-aab9-59a30ae67257	4	0	payment.captured.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e9c7-fae6-76d5-a743-7ddeaf7c7833	01a2e9c7-fb0a-755c-9197-80ca3cae0c9e	\N	2027-01-06 06:55:28.068359+00	2027-01-06 06:55:28.068359+00	f
+01a2e9c7-fc32-7a45-9779-c633e0900518	5	1	payment.voided.v1	01a2e9c7-fb66-748f-8cf1-672811abca8d	1	{"reference": ""}	01a2e9c7-fbff-74dc-9e6a-9f7d4d74620b	01a2e9c7-fc30-7185-bfdd-4db715f598c7	\N	2027-01-06 06:55:28.298385+00	2027-01-06 06:55:28.298385+00	f
+01a2e9c8-0e27-70be-aa39-495e307a64db	7	0	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	1	{"round": 1, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e9c8-0c9f-7274-9ac8-71652916a474	01a2e9c8-0e26-70d5-af4e-7b1613dca62a	\N	2027-01-06 06:55:31.949303+00	2027-01-06 06:55:31.949303+00	f
+01a2e9c8-1565-7b87-931d-72d7dc705927	8	0	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	2	{"round": 2, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e9c8-1417-7768-bccb-ae8af1524c28	01a2e9c8-1564-730f-b331-61c8aa2b6658	\N	2027-01-06 06:55:33.798354+00	2027-01-06 06:55:33.798354+00	f
+01a2e9c8-1c96-74c1-9027-a337996b8204	9	0	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	3	{"round": 3, "report": {"sent": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "payment.captured.v1", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "2027-01-06T06:55:28.068359Z", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "2027-01-06T06:55:29.396341Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e9c7-fb0a-755c-9197-80ca3cae0c9e": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order"}, "upcoming": [], "unfinished": []}}	01a2e9c8-1bd5-71e2-831c-b7eedbdcab73	01a2e9c8-1c95-778e-87e9-870d56df2259	\N	2027-01-06 06:55:35.684468+00	2027-01-06 06:55:35.684468+00	f
+01a2e9c8-2473-7674-9324-f7431a47726a	10	0	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	4	{"round": 4, "report": {"sent": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "payment.captured.v1", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "2027-01-06T06:55:28.068359Z", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "2027-01-06T06:55:29.396341Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e9c7-fb0a-755c-9197-80ca3cae0c9e": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order"}, "upcoming": [], "unfinished": []}}	01a2e9c8-23a4-7069-a48f-531dc87f83bc	01a2e9c8-2472-77bd-a1a0-0dd95d4273fd	\N	2027-01-06 06:55:37.68305+00	2027-01-06 06:55:37.68305+00	f
+01a2e9c8-02fc-7792-ae34-bc26f7b66d3f	6	0	payment.refunded.v1	01a2e9c7-fae9-736c-9ab7-6e54083504b8	2	{"email": "[erased]", "currency": "EUR", "customer": "refunded", "reference": "", "amount_cents": 4500}	01a2e9c8-02eb-70cc-9d7c-a87583d8d301	01a2e9c8-02fa-708d-9ab1-5951e7719b60	\N	2027-01-06 06:55:29.396341+00	2027-01-06 06:55:29.396341+00	f
+01a2e9c8-2cab-7ca7-af3a-7aecc7e7a452	11	0	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	5	{"round": 5, "report": {"sent": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "payment.captured.v1", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment.refunded.v1"}, "found": 4, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "2027-01-06T06:55:28.068359Z", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "2027-01-06T06:55:29.396341Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e9c7-fb0a-755c-9197-80ca3cae0c9e": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order"}, "upcoming": [], "unfinished": []}}	01a2e9c8-2b6c-716f-b19c-c532b5477e43	01a2e9c8-2caa-706e-a854-cdf2e8efb29d	\N	2027-01-06 06:55:39.770901+00	2027-01-06 06:55:39.770901+00	f
+01a2e9c8-344a-78db-ab1e-335a93d7c886	12	0	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	6	{"round": 6, "report": {"sent": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "payment.captured.v1", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "payment.refunded.v1"}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {"01a2e9c7-fb0c-7887-aab9-59a30ae67257": "2027-01-06T06:55:28.068359Z", "01a2e9c8-02fc-7792-ae34-bc26f7b66d3f": "2027-01-06T06:55:29.396341Z"}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {"01a2e9c7-fb0a-755c-9197-80ca3cae0c9e": "order", "01a2e9c8-02fa-708d-9ab1-5951e7719b60": "order"}, "upcoming": [], "unfinished": []}}	01a2e9c8-333e-7630-b730-98b7f25a6128	01a2e9c8-3449-768c-bfb8-862ce107587d	\N	2027-01-06 06:55:41.689978+00	2027-01-06 06:55:41.689978+00	f
+01a2e9c8-3bc1-7eba-9948-d0af1f558a42	13	0	payment.erasure_reported.v1	01a2e9c8-0ab4-72fc-ac30-f47628e95f43	7	{"round": 7, "report": {"sent": {}, "found": 0, "fields": {"email": "[erased]", "card_owner": "[erased]", "card_digest": "[erased]", "payment_token": "[erased]", "read from [\\"order.placed.v1\\", \\"payment_token\\"]": "[erased]"}, "joined": "01a2e9c7-888b-0000-0000-000000000000", "related": [], "sent_at": {}, "consumes": ["erasure.requested.v1", "order.cancelled.v1", "order.placed.v1"], "received": {}, "upcoming": [], "unfinished": []}}	01a2e9c8-3b06-70ec-a7c6-4dde7e70c94c	01a2e9c8-3bc0-75a0-a912-a316fa9ed7ba	\N	2027-01-06 06:55:43.716374+00	2027-01-06 06:55:43.716374+00	f
+01a2e9c8-3ead-7f1f-b9a2-e3708dfff8bc	14	1	payment.action_required.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	{"url": "http://localhost:8191/bank/ch_c9f6619f143ce00ad7d2b46e", "reference": "", "ttl_seconds": 600.0, "client_secret": null}	01a2e9c8-3e86-75f8-aec6-117b3438ba67	01a2e9c8-3eab-7321-852f-e83d5277ed39	\N	2027-01-06 06:55:44.452374+00	2027-01-06 06:55:44.452374+00	f
+01a2e9c8-3f1c-7a38-9c88-35c1f81c2eff	15	2	payment.action_required.v1	01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	1	{"url": "http://localhost:8191/bank/ch_f92b2d81b67bd5b0310ac9c5", "reference": "", "ttl_seconds": 600.0, "client_secret": null}	01a2e9c8-3ee7-716a-a09d-038ed913e7c0	01a2e9c8-3f1a-73ca-891c-d5eb13dbaa86	\N	2027-01-06 06:55:44.677285+00	2027-01-06 06:55:44.677285+00	f
+01a2e9c8-3f67-7ceb-8fa9-e2b94254e93a	16	2	payment.captured.v1	01a2e9c8-3f47-744a-bdfd-96c10074c862	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e9c8-3f46-767a-a236-9856078f1b71	01a2e9c8-3f65-70ba-a987-9e488c562964	\N	2027-01-06 06:55:44.783666+00	2027-01-06 06:55:44.783666+00	f
+01a2e9c8-438c-774a-b39d-34ecd4906ea5	17	1	payment.captured.v1	01a2e9c8-3e87-772a-ae5e-c3882346fcc9	2	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e9c8-439f-77a5-b81e-e51311bf5bcc	\N	\N	2027-01-06 06:55:46.207336+00	2027-01-06 06:55:46.207336+00	f
+01a2e9c8-494d-7de4-8c88-eca99c2c59fd	18	1	payment.captured.v1	01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	{"currency": "EUR", "reference": "", "amount_cents": 4500}	01a2e9c8-4945-736d-98eb-b0f4968ba24b	01a2e9c8-494b-7630-ab85-bdc88181cdf3	\N	2027-01-06 06:55:47.134385+00	2027-01-06 06:55:47.134385+00	f
 \.
 
 
@@ -1147,7 +1163,7 @@ COPY public.outbox_default (id, seq, shard, type, subject, sequence, data, corre
 --
 
 COPY public.parked (id, "position", source, type, subject, body, reason, parked_at, state, failure_kind, retries, failing_since, retry_at) FROM stdin;
-01a2e7fc-11b4-741a-814b-4a9093fd947b	1	order	order.placed.v1	01a2e7fc-11a8-70f6-bb81-060ed9da6d67	\\x7b227370656376657273696f6e223a22312e30222c226964223a2230316132653766632d313162342d373431612d383134622d346139303933666439343762222c22736f75726365223a226f72646572222c2274797065223a226f726465722e706c616365642e7631222c227375626a656374223a2230316132653766632d313161382d373066362d626238312d303630656439646136643637222c2274696d65223a22323032372d30312d30355432323a33333a30362e3232333834355a222c2264617461636f6e74656e7474797065223a226170706c69636174696f6e2f6a736f6e222c2264617461223a7b22637573746f6d6572223a227061726b6564222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c227061796d656e745f746f6b656e223a22746f6b5f6f6b222c22656d61696c223a227061726b6564406d61696c2e6578616d706c65222c22657870697265735f6174223a22323132362d31322d31325432323a33333a30362e3232333834355a227d2c22636f7272656c6174696f6e6964223a2230316132653766632d313161372d373136392d386662652d613236346530313863303831222c22636175736174696f6e6964223a6e756c6c2c22706172746974696f6e223a332c2273657175656e6365223a312c227472616365706172656e74223a6e756c6c2c22726573656e74223a6e756c6c7d	retrying: CheckViolationError: new row for relation "payments" violates check constraint "no"\nDETAIL:  Failing row contains (01a2e7fc-11a8-70f6-bb81-060ed9da6d67, 3, 0, pending, null, parked, 4500, EUR, parked@mail.example, null, null, null, f, 0, 0, 0, 0, 0, 0, 0, null, null, 0, 0, , 5d8391b9-3a33-5b67-bb5d-75a784d8d326, charge, 0, 0, null, null).\n[SQL: None]	2027-01-05 22:33:06.267849+00	retrying	order.placed.v1 CheckViolationError	6	2027-01-05 22:33:06.267849+00	2027-01-05 22:33:11.587282+00
+01a2e9c8-4aff-7541-9f39-02d80ba427b8	1	order	order.placed.v1	01a2e9c8-4af4-76e1-822c-dfda136efdc4	\\x7b227370656376657273696f6e223a22312e30222c226964223a2230316132653963382d346166662d373534312d396633392d303264383062613432376238222c22736f75726365223a226f72646572222c2274797065223a226f726465722e706c616365642e7631222c227375626a656374223a2230316132653963382d346166342d373665312d383232632d646664613133366566646334222c2274696d65223a22323032372d30312d30365430363a35353a34372e3434363137335a222c2264617461636f6e74656e7474797065223a226170706c69636174696f6e2f6a736f6e222c2264617461223a7b22637573746f6d6572223a227061726b6564222c22746f74616c5f63656e7473223a343530302c2263757272656e6379223a22455552222c227061796d656e745f746f6b656e223a22746f6b5f6f6b222c22656d61696c223a227061726b6564406d61696c2e6578616d706c65222c22657870697265735f6174223a22323132362d31322d31335430363a35353a34372e3434363137335a227d2c22636f7272656c6174696f6e6964223a2230316132653963382d346166332d373630302d623232652d323238643738383736633562222c22636175736174696f6e6964223a6e756c6c2c22706172746974696f6e223a302c2273657175656e6365223a312c227472616365706172656e74223a6e756c6c2c22726573656e74223a6e756c6c7d	retrying: CheckViolationError: new row for relation "payments" violates check constraint "no"\nDETAIL:  Failing row contains (01a2e9c8-4af4-76e1-822c-dfda136efdc4, 0, 0, pending, null, parked, 4500, EUR, parked@mail.example, null, null, null, f, 0, 0, 0, 0, 0, 0, 0, null, null, 0, 0, , 5dc0e18c-7f32-502b-97a1-6da655e39172, charge, 0, 0, null, null).\n[SQL: None]	2027-01-06 06:55:47.544756+00	retrying	order.placed.v1 CheckViolationError	5	2027-01-06 06:55:47.544756+00	2027-01-06 06:55:52.885587+00
 \.
 
 
@@ -1176,17 +1192,17 @@ COPY public.partitions (number, active, holder, generation) FROM stdin;
 --
 
 COPY public.payments (id, partition, version, status, reason, customer, amount_cents, currency, email, captured_at, refunded_at, provider_id, off_session, refunded_cents, refunding_cents, owed_cents, unresolved_cents, repaid_cents, external_cents, external_pending_cents, max_failures, disputes, charged_back_cents, excess_cents, reference, card_digest, kind, held_cents, capture_cents, held_until, captures) FROM stdin;
-01a2e7fb-e879-77c6-9969-9bb4b9f3cb56	2	1	captured	\N	paid	4500	EUR	paid@mail.example	2027-01-05 22:32:55.881642+00	\N	ch_80d5def11937f727d8548e3d	f	0	0	0	0	0	0	0	\N	\N	0	0		a2dee881-1099-5aa2-b023-714134e4bb5e	charge	0	0	\N	\N
-01a2e7fb-e901-71bb-b0c7-2b4d8b4becb9	1	1	captured	\N	unreachable	4500	EUR	refused@mail.example	2027-01-05 22:32:55.947522+00	\N	ch_7e345175230eb00e05da9288	f	0	0	0	0	0	0	0	\N	\N	0	0		73da2875-75b4-50aa-9b8f-0b02023fe510	charge	0	0	\N	\N
-01a2e7fb-e8df-7120-a0f0-3a04d562e0f1	1	1	declined	card_declined	declined	4500	EUR	declined@mail.example	\N	\N	ch_8059a5ac9523597b8a9f7ce3	f	0	0	0	0	0	0	0	\N	\N	0	0		e443d2c3-a54b-5aab-8fec-c6bc59ce2e36	charge	0	0	\N	\N
-01a2e7fb-e93a-7624-b315-8e5394f6daf7	3	1	voided	\N	voided	4500	EUR	voided@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		4da07107-9217-5401-902c-142140a245d6	charge	0	0	\N	\N
-01a2e7fb-e920-706d-8d3e-8f166da98048	0	2	refunded	\N	refunded	4500	EUR	[erased]	2027-01-05 22:32:55.947522+00	2027-01-05 22:32:56.310158+00	ch_c72c3f3b192ae8316abadab6	f	0	0	0	0	0	0	0	\N	\N	0	0		\N	charge	0	0	\N	\N
-01a2e7fc-0c3b-77cf-9632-0919abcc8610	0	1	requires_action	\N	authenticating	4500	EUR	authenticating@mail.example	\N	\N	ch_eb6f779c622b33a304943c48	f	0	0	0	0	0	0	0	\N	\N	0	0		84f888bf-81b6-5199-96b6-a9cf31265670	charge	0	0	\N	\N
-01a2e7fc-0c25-73f1-94ad-95481246f716	2	2	captured	\N	authenticated	4500	EUR	authenticated@mail.example	2027-01-05 22:33:05.4202+00	\N	ch_8d7fce4510ebd96dd89e2609	f	0	0	0	0	0	0	0	\N	\N	0	0		817da410-68ab-5e29-8c0d-484847c21745	charge	0	0	\N	\N
-01a2e7fc-0c7f-751c-99b3-e7da71a368f0	0	1	refund_pending	\N	awaiting-refund	4500	EUR	awaiting-refund@mail.example	2027-01-05 22:33:05.045958+00	\N	ch_9e49c13b0746752be504e2e6	f	0	0	0	0	0	0	4500	\N	\N	0	0		710f1d38-04c1-57b5-a2ae-a9a32796b1cb	charge	0	0	\N	\N
-01a2e7fc-138e-716e-9f0f-174856e1afa5	1	0	pending	\N	charging	4500	EUR	charging@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		a6552f31-1ad7-56c5-83b4-8b22ee263427	charge	0	0	\N	\N
-01a2e7fc-13b2-7066-9fee-dd1abc9db5aa	2	0	voiding	\N	voiding	4500	EUR	voiding@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		9d652a1e-cf19-5c84-b7b2-1a81c8736ceb	charge	0	0	\N	\N
-01a2e7fc-1067-75a9-8bf2-fc013465df4e	2	1	refunding	\N	refunding	4500	EUR	refunding@mail.example	2027-01-05 22:33:05.968625+00	\N	ch_1c0f9bb6f70b0ce09f0d6cc0	f	0	0	0	0	0	0	0	\N	\N	0	0		d54434d9-43af-564b-929c-d6f077a170d6	charge	0	0	\N	\N
+01a2e9c7-f7a8-74ed-b343-e9d3d5a832c6	2	1	captured	\N	paid	4500	EUR	paid@mail.example	2027-01-06 06:55:27.465959+00	\N	ch_ae736e2c5b37216942f7b09b	f	0	0	0	0	0	0	0	\N	\N	0	0		ec177f31-508d-5077-8d2d-2752f08701f3	charge	0	0	\N	\N
+01a2e9c7-fa36-7662-b07e-d8be0818339a	2	1	captured	\N	unreachable	4500	EUR	refused@mail.example	2027-01-06 06:55:28.068359+00	\N	ch_3c2351ede286b3ee4e12ee00	f	0	0	0	0	0	0	0	\N	\N	0	0		a3dd680b-dc56-5990-957d-ff0709994cec	charge	0	0	\N	\N
+01a2e9c7-f98a-702e-8881-e7dea3a6088d	1	1	declined	card_declined	declined	4500	EUR	declined@mail.example	\N	\N	ch_3f05561fc31dcd70658e8abf	f	0	0	0	0	0	0	0	\N	\N	0	0		0250ef36-3561-5bf9-a3de-760fb3e91f75	charge	0	0	\N	\N
+01a2e9c7-fb66-748f-8cf1-672811abca8d	1	1	voided	\N	voided	4500	EUR	voided@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		932d8747-1584-5ba2-8e26-473992042c0c	charge	0	0	\N	\N
+01a2e9c7-fae9-736c-9ab7-6e54083504b8	0	2	refunded	\N	refunded	4500	EUR	[erased]	2027-01-06 06:55:28.068359+00	2027-01-06 06:55:29.396341+00	ch_afe83fb79a85dbf0ebac528b	f	0	0	0	0	0	0	0	\N	\N	0	0		\N	charge	0	0	\N	\N
+01a2e9c8-3ee8-7199-9b46-8a3465f3a7f6	2	1	requires_action	\N	authenticating	4500	EUR	authenticating@mail.example	\N	\N	ch_f92b2d81b67bd5b0310ac9c5	f	0	0	0	0	0	0	0	\N	\N	0	0		38259ce8-b36a-5eec-9e1a-52054925272f	charge	0	0	\N	\N
+01a2e9c8-3e87-772a-ae5e-c3882346fcc9	1	2	captured	\N	authenticated	4500	EUR	authenticated@mail.example	2027-01-06 06:55:46.207336+00	\N	ch_c9f6619f143ce00ad7d2b46e	f	0	0	0	0	0	0	0	\N	\N	0	0		20b0f60b-f9bd-52b8-8ab7-971477c2e1a5	charge	0	0	\N	\N
+01a2e9c8-3f47-744a-bdfd-96c10074c862	2	1	refund_pending	\N	awaiting-refund	4500	EUR	awaiting-refund@mail.example	2027-01-06 06:55:44.783666+00	\N	ch_e9c9fb93e9cdcdb157c55b93	f	0	0	0	0	0	0	4500	\N	\N	0	0		f51bea14-6c6a-5256-ba11-aa4c4813ac94	charge	0	0	\N	\N
+01a2e9c8-4e58-72db-8aa3-180263cd9685	1	0	pending	\N	charging	4500	EUR	charging@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		a45f8d47-4d49-5e2d-8fe5-5b565317deb5	charge	0	0	\N	\N
+01a2e9c8-4eaf-71e2-b609-61d7348a8ddd	1	0	voiding	\N	voiding	4500	EUR	voiding@mail.example	\N	\N	\N	f	0	0	0	0	0	0	0	\N	\N	0	0		46c1c2f5-5f9b-5cc3-8167-b79bfa3f62e7	charge	0	0	\N	\N
+01a2e9c8-4947-712a-93fc-1ae1e1ddd9d5	1	1	refunding	\N	refunding	4500	EUR	refunding@mail.example	2027-01-06 06:55:47.134385+00	\N	ch_9a95ba33c8b59739080221e0	f	0	0	0	0	0	0	0	\N	\N	0	0		d575daac-6a88-5dd1-bbe3-ad0eaf826b15	charge	0	0	\N	\N
 \.
 
 
@@ -1195,7 +1211,7 @@ COPY public.payments (id, partition, version, status, reason, customer, amount_c
 --
 
 COPY public.quarantine (subject) FROM stdin;
-01a2e7fc-11a8-70f6-bb81-060ed9da6d67
+01a2e9c8-4af4-76e1-822c-dfda136efdc4
 \.
 
 
@@ -1212,7 +1228,7 @@ COPY public.saved_cards (payment_id, token_hash, card_owner) FROM stdin;
 --
 
 COPY public.settlements (day, settled_at, totals, differences) FROM stdin;
-2027-01-04	2027-01-05 22:32:55.109407+00	[]	[]
+2027-01-05	2027-01-06 06:55:24.873243+00	[]	[]
 \.
 
 
@@ -1229,7 +1245,7 @@ COPY public.stack (is_only, name) FROM stdin;
 --
 
 COPY public.suspects (id, tries, tried_at) FROM stdin;
-01a2e7fc-11b4-741a-814b-4a9093fd947b	0	2027-01-05 22:33:09.793485+00
+01a2e9c8-4aff-7541-9f39-02d80ba427b8	0	2027-01-06 06:55:51.052808+00
 \.
 
 
@@ -1238,7 +1254,6 @@ COPY public.suspects (id, tries, tried_at) FROM stdin;
 --
 
 COPY public.timers (aggregate_id, kind, payload, correlation_id, traceparent, due_at, next_attempt_at, error) FROM stdin;
-01a2e7fc-0c7f-751c-99b3-e7da71a368f0	poll	{"number": 1, "chassis:id": "01a2e7fc-22e2-76c6-9a22-0e843efd2796"}	01a2e7fc-0f4e-774b-a60f-c5ab926ba7fb	\N	2027-01-05 22:33:10.705436+00	2027-01-05 22:33:10.705436+00	\N
 \.
 
 
@@ -1317,6 +1332,14 @@ ALTER TABLE ONLY public.chassis_carried_tables
 
 
 --
+-- Name: chassis_contracts chassis_contracts_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
+--
+
+ALTER TABLE ONLY public.chassis_contracts
+    ADD CONSTRAINT chassis_contracts_pkey PRIMARY KEY (digest);
+
+
+--
 -- Name: chassis_deleted chassis_deleted_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
 --
 
@@ -1338,6 +1361,14 @@ ALTER TABLE ONLY public.chassis_erasures
 
 ALTER TABLE ONLY public.chassis_migrations
     ADD CONSTRAINT chassis_migrations_pkey PRIMARY KEY (name);
+
+
+--
+-- Name: chassis_new_fields chassis_new_fields_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
+--
+
+ALTER TABLE ONLY public.chassis_new_fields
+    ADD CONSTRAINT chassis_new_fields_pkey PRIMARY KEY (field);
 
 
 --
@@ -1397,11 +1428,11 @@ ALTER TABLE ONLY public.inbox
 
 
 --
--- Name: inbox_20270105 inbox_20270105_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
+-- Name: inbox_20270106 inbox_20270106_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
 --
 
-ALTER TABLE ONLY public.inbox_20270105
-    ADD CONSTRAINT inbox_20270105_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY public.inbox_20270106
+    ADD CONSTRAINT inbox_20270106_pkey PRIMARY KEY (id);
 
 
 --
@@ -1437,11 +1468,11 @@ ALTER TABLE ONLY public.outbox
 
 
 --
--- Name: outbox_20270105 outbox_20270105_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106 outbox_20270106_pkey; Type: CONSTRAINT; Schema: public; Owner: payment_owner
 --
 
-ALTER TABLE ONLY public.outbox_20270105
-    ADD CONSTRAINT outbox_20270105_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY public.outbox_20270106
+    ADD CONSTRAINT outbox_20270106_pkey PRIMARY KEY (id);
 
 
 --
@@ -1584,10 +1615,10 @@ CREATE INDEX inbox_subject ON ONLY public.inbox USING btree (subject);
 
 
 --
--- Name: inbox_20270105_subject_idx; Type: INDEX; Schema: public; Owner: payment_owner
+-- Name: inbox_20270106_subject_idx; Type: INDEX; Schema: public; Owner: payment_owner
 --
 
-CREATE INDEX inbox_20270105_subject_idx ON public.inbox_20270105 USING btree (subject);
+CREATE INDEX inbox_20270106_subject_idx ON public.inbox_20270106 USING btree (subject);
 
 
 --
@@ -1633,10 +1664,10 @@ CREATE INDEX outbox_late ON ONLY public.outbox USING btree (created_at) WHERE (u
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX; Schema: public; Owner: payment_owner
 --
 
-CREATE INDEX outbox_20270105_created_at_idx ON public.outbox_20270105 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
+CREATE INDEX outbox_20270106_created_at_idx ON public.outbox_20270106 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
 
 
 --
@@ -1647,10 +1678,10 @@ CREATE INDEX outbox_unpublished ON ONLY public.outbox USING btree (shard, seq) W
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX; Schema: public; Owner: payment_owner
 --
 
-CREATE INDEX outbox_20270105_shard_seq_idx ON public.outbox_20270105 USING btree (shard, seq) WHERE (published_at IS NULL);
+CREATE INDEX outbox_20270106_shard_seq_idx ON public.outbox_20270106 USING btree (shard, seq) WHERE (published_at IS NULL);
 
 
 --
@@ -1661,10 +1692,10 @@ CREATE INDEX outbox_subject ON ONLY public.outbox USING btree (subject);
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106_subject_idx; Type: INDEX; Schema: public; Owner: payment_owner
 --
 
-CREATE INDEX outbox_20270105_subject_idx ON public.outbox_20270105 USING btree (subject);
+CREATE INDEX outbox_20270106_subject_idx ON public.outbox_20270106 USING btree (subject);
 
 
 --
@@ -1766,17 +1797,17 @@ CREATE INDEX timers_next ON public.timers USING btree (kind, next_attempt_at);
 
 
 --
--- Name: inbox_20270105_pkey; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
+-- Name: inbox_20270106_pkey; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
 --
 
-ALTER INDEX public.inbox_pkey ATTACH PARTITION public.inbox_20270105_pkey;
+ALTER INDEX public.inbox_pkey ATTACH PARTITION public.inbox_20270106_pkey;
 
 
 --
--- Name: inbox_20270105_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
+-- Name: inbox_20270106_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
 --
 
-ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_20270105_subject_idx;
+ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_20270106_subject_idx;
 
 
 --
@@ -1794,31 +1825,31 @@ ALTER INDEX public.inbox_subject ATTACH PARTITION public.inbox_default_subject_i
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
 --
 
-ALTER INDEX public.outbox_late ATTACH PARTITION public.outbox_20270105_created_at_idx;
-
-
---
--- Name: outbox_20270105_pkey; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
---
-
-ALTER INDEX public.outbox_pkey ATTACH PARTITION public.outbox_20270105_pkey;
+ALTER INDEX public.outbox_late ATTACH PARTITION public.outbox_20270106_created_at_idx;
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106_pkey; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
 --
 
-ALTER INDEX public.outbox_unpublished ATTACH PARTITION public.outbox_20270105_shard_seq_idx;
+ALTER INDEX public.outbox_pkey ATTACH PARTITION public.outbox_20270106_pkey;
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
 --
 
-ALTER INDEX public.outbox_subject ATTACH PARTITION public.outbox_20270105_subject_idx;
+ALTER INDEX public.outbox_unpublished ATTACH PARTITION public.outbox_20270106_shard_seq_idx;
+
+
+--
+-- Name: outbox_20270106_subject_idx; Type: INDEX ATTACH; Schema: public; Owner: payment_owner
+--
+
+ALTER INDEX public.outbox_subject ATTACH PARTITION public.outbox_20270106_subject_idx;
 
 
 --
@@ -1864,13 +1895,6 @@ CREATE TRIGGER stamp_payment BEFORE UPDATE OF status ON public.payments FOR EACH
 
 
 --
--- Name: parked state_from_reason; Type: TRIGGER; Schema: public; Owner: payment_owner
---
-
-CREATE TRIGGER state_from_reason BEFORE INSERT OR UPDATE OF reason ON public.parked FOR EACH ROW EXECUTE FUNCTION public.chassis_state_from_reason();
-
-
---
 -- Name: SCHEMA public; Type: ACL; Schema: -; Owner: payment_owner
 --
 
@@ -1893,14 +1917,6 @@ GRANT ALL ON FUNCTION public.chassis_end_dead_letter() TO payment_app;
 
 REVOKE ALL ON FUNCTION public.chassis_record_deletion() FROM PUBLIC;
 GRANT ALL ON FUNCTION public.chassis_record_deletion() TO payment_app;
-
-
---
--- Name: FUNCTION chassis_state_from_reason(); Type: ACL; Schema: public; Owner: payment_owner
---
-
-REVOKE ALL ON FUNCTION public.chassis_state_from_reason() FROM PUBLIC;
-GRANT ALL ON FUNCTION public.chassis_state_from_reason() TO payment_app;
 
 
 --
@@ -1990,6 +2006,14 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_carried_tables TO paym
 
 
 --
+-- Name: TABLE chassis_contracts; Type: ACL; Schema: public; Owner: payment_owner
+--
+
+GRANT SELECT ON TABLE public.chassis_contracts TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_contracts TO payment_app;
+
+
+--
 -- Name: TABLE chassis_deleted; Type: ACL; Schema: public; Owner: payment_owner
 --
 
@@ -2011,6 +2035,14 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_erasures TO payment_ap
 
 GRANT SELECT ON TABLE public.chassis_migrations TO verifier;
 GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_migrations TO payment_app;
+
+
+--
+-- Name: TABLE chassis_new_fields; Type: ACL; Schema: public; Owner: payment_owner
+--
+
+GRANT SELECT ON TABLE public.chassis_new_fields TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.chassis_new_fields TO payment_app;
 
 
 --
@@ -2077,11 +2109,11 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox TO payment_app;
 
 
 --
--- Name: TABLE inbox_20270105; Type: ACL; Schema: public; Owner: payment_owner
+-- Name: TABLE inbox_20270106; Type: ACL; Schema: public; Owner: payment_owner
 --
 
-GRANT SELECT ON TABLE public.inbox_20270105 TO verifier;
-GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox_20270105 TO payment_app;
+GRANT SELECT ON TABLE public.inbox_20270106 TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.inbox_20270106 TO payment_app;
 
 
 --
@@ -2124,11 +2156,11 @@ GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox TO payment_app;
 
 
 --
--- Name: TABLE outbox_20270105; Type: ACL; Schema: public; Owner: payment_owner
+-- Name: TABLE outbox_20270106; Type: ACL; Schema: public; Owner: payment_owner
 --
 
-GRANT SELECT ON TABLE public.outbox_20270105 TO verifier;
-GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox_20270105 TO payment_app;
+GRANT SELECT ON TABLE public.outbox_20270106 TO verifier;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.outbox_20270106 TO payment_app;
 
 
 --

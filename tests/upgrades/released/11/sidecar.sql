@@ -136,33 +136,6 @@ CREATE FUNCTION depot_sidecar.chassis_set_origin(resumed_at timestamp with time 
 ALTER FUNCTION depot_sidecar.chassis_set_origin(resumed_at timestamp with time zone) OWNER TO depot_owner;
 
 --
--- Name: chassis_state_from_reason(); Type: FUNCTION; Schema: depot_sidecar; Owner: depot_owner
---
-
-CREATE FUNCTION depot_sidecar.chassis_state_from_reason() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-    BEGIN
-        IF NEW.state IS NOT NULL AND NEW.retries IS DISTINCT FROM OLD.retries THEN
-            RETURN NEW;  -- the writer knows the columns
-        END IF;
-        IF NEW.reason ~ '^(retrying: |failed like others)' THEN
-            NEW.state := 'retrying';
-            NEW.failure_kind := NEW.type || left(split_part(NEW.reason, ':', 2), 255);
-            NEW.failing_since := CASE WHEN NEW.state = OLD.state THEN OLD.failing_since
-                                      WHEN OLD.state IS NULL THEN NEW.parked_at ELSE now() END;
-            NEW.retry_at := now();
-        ELSE
-            NEW.state := CASE WHEN starts_with(NEW.reason, 'waits behind') THEN 'waiting' ELSE 'dead' END;
-            NEW.retry_at := NULL;
-        END IF;
-        RETURN NEW;
-    END $$;
-
-
-ALTER FUNCTION depot_sidecar.chassis_state_from_reason() OWNER TO depot_owner;
-
---
 -- Name: chassis_track_deletions(regclass, text); Type: FUNCTION; Schema: depot_sidecar; Owner: depot_owner
 --
 
@@ -421,6 +394,19 @@ CREATE TABLE depot_sidecar.chassis_carried_tables (
 ALTER TABLE depot_sidecar.chassis_carried_tables OWNER TO depot_owner;
 
 --
+-- Name: chassis_contracts; Type: TABLE; Schema: depot_sidecar; Owner: depot_owner
+--
+
+CREATE TABLE depot_sidecar.chassis_contracts (
+    digest text NOT NULL,
+    snapshot text NOT NULL,
+    deployed_at timestamp with time zone NOT NULL
+);
+
+
+ALTER TABLE depot_sidecar.chassis_contracts OWNER TO depot_owner;
+
+--
 -- Name: chassis_deleted; Type: TABLE; Schema: depot_sidecar; Owner: depot_owner
 --
 
@@ -510,6 +496,17 @@ CREATE TABLE depot_sidecar.chassis_migrations (
 
 
 ALTER TABLE depot_sidecar.chassis_migrations OWNER TO depot_owner;
+
+--
+-- Name: chassis_new_fields; Type: TABLE; Schema: depot_sidecar; Owner: depot_owner
+--
+
+CREATE TABLE depot_sidecar.chassis_new_fields (
+    field text NOT NULL
+);
+
+
+ALTER TABLE depot_sidecar.chassis_new_fields OWNER TO depot_owner;
 
 --
 -- Name: chassis_origin; Type: TABLE; Schema: depot_sidecar; Owner: depot_owner
@@ -747,10 +744,10 @@ PARTITION BY RANGE (id);
 ALTER TABLE depot_sidecar.outbox OWNER TO depot_owner;
 
 --
--- Name: outbox_20270105; Type: TABLE; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106; Type: TABLE; Schema: depot_sidecar; Owner: depot_owner
 --
 
-CREATE TABLE depot_sidecar.outbox_20270105 (
+CREATE TABLE depot_sidecar.outbox_20270106 (
     id uuid NOT NULL,
     seq bigint NOT NULL,
     shard smallint NOT NULL,
@@ -767,7 +764,7 @@ CREATE TABLE depot_sidecar.outbox_20270105 (
 );
 
 
-ALTER TABLE depot_sidecar.outbox_20270105 OWNER TO depot_owner;
+ALTER TABLE depot_sidecar.outbox_20270106 OWNER TO depot_owner;
 
 --
 -- Name: outbox_blocked; Type: TABLE; Schema: depot_sidecar; Owner: depot_owner
@@ -833,7 +830,7 @@ CREATE TABLE depot_sidecar.parked (
     body bytea NOT NULL,
     reason text NOT NULL,
     parked_at timestamp with time zone DEFAULT now() NOT NULL,
-    state text,
+    state text DEFAULT 'dead'::text,
     failure_kind text DEFAULT ''::text NOT NULL,
     retries integer DEFAULT 0 NOT NULL,
     failing_since timestamp with time zone,
@@ -904,10 +901,10 @@ ALTER TABLE ONLY depot_sidecar.inbox ATTACH PARTITION depot_sidecar.inbox_defaul
 
 
 --
--- Name: outbox_20270105; Type: TABLE ATTACH; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106; Type: TABLE ATTACH; Schema: depot_sidecar; Owner: depot_owner
 --
 
-ALTER TABLE ONLY depot_sidecar.outbox ATTACH PARTITION depot_sidecar.outbox_20270105 FOR VALUES FROM ('01a2e325-4400-0000-0000-000000000000') TO ('01a2e84b-a000-0000-0000-000000000000');
+ALTER TABLE ONLY depot_sidecar.outbox ATTACH PARTITION depot_sidecar.outbox_20270106 FOR VALUES FROM ('01a2e84b-a000-0000-0000-000000000000') TO ('01a2ed71-fc00-0000-0000-000000000000');
 
 
 --
@@ -931,7 +928,7 @@ COPY depot_sidecar.alembic_version (version_num) FROM stdin;
 --
 
 COPY depot_sidecar.applied_migrations ("position", revision, compatible_from, applied_at, file, checksum, fingerprint) FROM stdin;
-1	0001	0001	2027-01-05 22:33:35.99814+00	0001_first.py	a135cc05d1b244006c05875e2f878797f48de1739d5b035a97a244212d3ed30c	46d2d38cb4f2f8041e22e43d350c405685fdf4082310a6904ea80bcb7f31819a
+1	0001	0001	2027-01-06 06:56:55.2741+00	0001_first.py	a135cc05d1b244006c05875e2f878797f48de1739d5b035a97a244212d3ed30c	46d2d38cb4f2f8041e22e43d350c405685fdf4082310a6904ea80bcb7f31819a
 \.
 
 
@@ -948,6 +945,14 @@ COPY depot_sidecar.chassis_carried ("position", name, record) FROM stdin;
 --
 
 COPY depot_sidecar.chassis_carried_tables (name) FROM stdin;
+\.
+
+
+--
+-- Data for Name: chassis_contracts; Type: TABLE DATA; Schema: depot_sidecar; Owner: depot_owner
+--
+
+COPY depot_sidecar.chassis_contracts (digest, snapshot, deployed_at) FROM stdin;
 \.
 
 
@@ -981,7 +986,7 @@ item.counted.v1
 --
 
 COPY depot_sidecar.chassis_intake ("position", type, subject, key, data, committed_at) FROM stdin;
-10	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"number": 3}	2027-01-05 22:33:36.974828+00
+10	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"number": 3}	2027-01-06 06:56:57.906574+00
 \.
 
 
@@ -990,19 +995,29 @@ COPY depot_sidecar.chassis_intake ("position", type, subject, key, data, committ
 --
 
 COPY depot_sidecar.chassis_migrations (name, compatible_from, applied_at) FROM stdin;
-0001_retention	\N	2027-01-05 22:33:35.99814+00
-0002_retry_state	\N	2027-01-05 22:33:35.99814+00
-0003_effect_scheduling	\N	2027-01-05 22:33:35.99814+00
-0004_relay_recovery	\N	2027-01-05 22:33:35.99814+00
-0005_migration_files	\N	2027-01-05 22:33:35.99814+00
-0006_erasures	\N	2027-01-05 22:33:35.99814+00
-0007_sidecar_origin	\N	2027-01-05 22:33:35.99814+00
-0008_superseded_dead_letters	\N	2027-01-05 22:33:35.99814+00
-0009_migration_fingerprints	\N	2027-01-05 22:33:35.99814+00
-0010_erased_copies	\N	2027-01-05 22:33:35.99814+00
-0011_carried_rows	\N	2027-01-05 22:33:35.99814+00
-0012_subscriptions	\N	2027-01-05 22:33:35.99814+00
-0013_late_events	\N	2027-01-05 22:33:35.99814+00
+0001_retention	\N	2027-01-06 06:56:55.2741+00
+0002_retry_state	\N	2027-01-06 06:56:55.2741+00
+0003_effect_scheduling	\N	2027-01-06 06:56:55.2741+00
+0004_relay_recovery	\N	2027-01-06 06:56:55.2741+00
+0005_migration_files	\N	2027-01-06 06:56:55.2741+00
+0006_erasures	\N	2027-01-06 06:56:55.2741+00
+0007_sidecar_origin	\N	2027-01-06 06:56:55.2741+00
+0008_superseded_dead_letters	\N	2027-01-06 06:56:55.2741+00
+0009_migration_fingerprints	\N	2027-01-06 06:56:55.2741+00
+0010_erased_copies	\N	2027-01-06 06:56:55.2741+00
+0011_carried_rows	\N	2027-01-06 06:56:55.2741+00
+0012_subscriptions	\N	2027-01-06 06:56:55.2741+00
+0013_late_events	\N	2027-01-06 06:56:55.2741+00
+0014_one_state	0004_relay_recovery	2027-01-06 06:56:55.2741+00
+0015_contracts	\N	2027-01-06 06:56:55.2741+00
+\.
+
+
+--
+-- Data for Name: chassis_new_fields; Type: TABLE DATA; Schema: depot_sidecar; Owner: depot_owner
+--
+
+COPY depot_sidecar.chassis_new_fields (field) FROM stdin;
 \.
 
 
@@ -1054,7 +1069,7 @@ COPY depot_sidecar.effects (id, seq, kind, subject, aggregate_id, payload, parti
 --
 
 COPY depot_sidecar.heartbeat (id, at, timeline) FROM stdin;
-1	2027-01-05 22:33:35.99814+00	1
+1	2027-01-06 06:56:55.2741+00	1
 \.
 
 
@@ -1091,14 +1106,14 @@ COPY depot_sidecar.members (name, available, since, expires_at) FROM stdin;
 
 
 --
--- Data for Name: outbox_20270105; Type: TABLE DATA; Schema: depot_sidecar; Owner: depot_owner
+-- Data for Name: outbox_20270106; Type: TABLE DATA; Schema: depot_sidecar; Owner: depot_owner
 --
 
-COPY depot_sidecar.outbox_20270105 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
-01a2e7fc-88a5-727e-8abd-cb181eae8860	2	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	1	{"number": "invalid", "$invalid": "number: Input should be a valid integer, unable to parse string as an integer"}	01a2e7fc-88a5-727e-8abd-cb181eae8860	\N	\N	2027-01-05 22:33:36.759921+00	\N	f
-01a2e7fc-88a6-70ad-a6e3-46619e96f878	3	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	2	{"extra": {}, "number": 5}	01a2e7fc-88a6-70ad-a6e3-46619e96f878	\N	\N	2027-01-05 22:33:36.759921+00	\N	f
-01a2e7fc-88a4-72fb-afae-2076a452ec9b	1	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"extra": {}, "number": 1}	01a2e7fc-88a4-72fb-afae-2076a452ec9b	\N	\N	2027-01-05 22:33:36.759921+00	2027-01-05 22:33:36.759921+00	f
-01a2e7fc-89b7-70d7-9d68-7b587fbe7174	4	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	2	{"extra": {}, "number": 2}	01a2e7fc-89b7-70d7-9d68-7b587fbe7174	\N	\N	2027-01-05 22:33:36.95325+00	\N	f
+COPY depot_sidecar.outbox_20270106 (id, seq, shard, type, subject, sequence, data, correlation_id, causation_id, traceparent, created_at, published_at, resent) FROM stdin;
+01a2e9c9-5c42-705b-8a91-72130448548d	2	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	1	{"number": "invalid", "$invalid": "number: Input should be a valid integer, unable to parse string as an integer"}	01a2e9c9-5c42-705b-8a91-72130448548d	\N	\N	2027-01-06 06:56:57.486014+00	\N	f
+01a2e9c9-5c49-7206-b669-735276f2356f	3	0	item.counted.v1	54e629aa-262e-8d77-8143-3c9799cdc094	2	{"extra": {}, "number": 5}	01a2e9c9-5c49-7206-b669-735276f2356f	\N	\N	2027-01-06 06:56:57.486014+00	\N	f
+01a2e9c9-5c3d-718d-8230-a38397a75238	1	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	1	{"extra": {}, "number": 1}	01a2e9c9-5c3d-718d-8230-a38397a75238	\N	\N	2027-01-06 06:56:57.486014+00	2027-01-06 06:56:57.486014+00	f
+01a2e9c9-5e02-720d-8718-97ea1ebcdbc6	4	3	item.counted.v1	6f9b7000-d332-8240-85d5-560d3a8d13bb	2	{"extra": {}, "number": 2}	01a2e9c9-5e02-720d-8718-97ea1ebcdbc6	\N	\N	2027-01-06 06:56:57.867964+00	\N	f
 \.
 
 
@@ -1107,7 +1122,7 @@ COPY depot_sidecar.outbox_20270105 (id, seq, shard, type, subject, sequence, dat
 --
 
 COPY depot_sidecar.outbox_blocked (subject, attempts, next_attempt_at, reason) FROM stdin;
-54e629aa-262e-8d77-8143-3c9799cdc094	1	2027-01-05 22:33:37.639179+00	item.counted.v1 breaks its contract: number: Input should be a valid integer, unable to parse string as an integer
+54e629aa-262e-8d77-8143-3c9799cdc094	1	2027-01-06 06:56:58.704272+00	item.counted.v1 breaks its contract: number: Input should be a valid integer, unable to parse string as an integer
 \.
 
 
@@ -1237,6 +1252,14 @@ ALTER TABLE ONLY depot_sidecar.chassis_carried_tables
 
 
 --
+-- Name: chassis_contracts chassis_contracts_pkey; Type: CONSTRAINT; Schema: depot_sidecar; Owner: depot_owner
+--
+
+ALTER TABLE ONLY depot_sidecar.chassis_contracts
+    ADD CONSTRAINT chassis_contracts_pkey PRIMARY KEY (digest);
+
+
+--
 -- Name: chassis_deleted chassis_deleted_pkey; Type: CONSTRAINT; Schema: depot_sidecar; Owner: depot_owner
 --
 
@@ -1274,6 +1297,14 @@ ALTER TABLE ONLY depot_sidecar.chassis_intake
 
 ALTER TABLE ONLY depot_sidecar.chassis_migrations
     ADD CONSTRAINT chassis_migrations_pkey PRIMARY KEY (name);
+
+
+--
+-- Name: chassis_new_fields chassis_new_fields_pkey; Type: CONSTRAINT; Schema: depot_sidecar; Owner: depot_owner
+--
+
+ALTER TABLE ONLY depot_sidecar.chassis_new_fields
+    ADD CONSTRAINT chassis_new_fields_pkey PRIMARY KEY (field);
 
 
 --
@@ -1373,11 +1404,11 @@ ALTER TABLE ONLY depot_sidecar.outbox
 
 
 --
--- Name: outbox_20270105 outbox_20270105_pkey; Type: CONSTRAINT; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106 outbox_20270106_pkey; Type: CONSTRAINT; Schema: depot_sidecar; Owner: depot_owner
 --
 
-ALTER TABLE ONLY depot_sidecar.outbox_20270105
-    ADD CONSTRAINT outbox_20270105_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY depot_sidecar.outbox_20270106
+    ADD CONSTRAINT outbox_20270106_pkey PRIMARY KEY (id);
 
 
 --
@@ -1492,10 +1523,10 @@ CREATE INDEX outbox_late ON ONLY depot_sidecar.outbox USING btree (created_at) W
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX; Schema: depot_sidecar; Owner: depot_owner
 --
 
-CREATE INDEX outbox_20270105_created_at_idx ON depot_sidecar.outbox_20270105 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
+CREATE INDEX outbox_20270106_created_at_idx ON depot_sidecar.outbox_20270106 USING btree (created_at) WHERE (uuid_send(id) < int8send(((date_part('epoch'::text, (created_at - to_timestamp((1)::double precision))) * (65536000)::double precision))::bigint));
 
 
 --
@@ -1506,10 +1537,10 @@ CREATE INDEX outbox_unpublished ON ONLY depot_sidecar.outbox USING btree (shard,
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX; Schema: depot_sidecar; Owner: depot_owner
 --
 
-CREATE INDEX outbox_20270105_shard_seq_idx ON depot_sidecar.outbox_20270105 USING btree (shard, seq) WHERE (published_at IS NULL);
+CREATE INDEX outbox_20270106_shard_seq_idx ON depot_sidecar.outbox_20270106 USING btree (shard, seq) WHERE (published_at IS NULL);
 
 
 --
@@ -1520,10 +1551,10 @@ CREATE INDEX outbox_subject ON ONLY depot_sidecar.outbox USING btree (subject);
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106_subject_idx; Type: INDEX; Schema: depot_sidecar; Owner: depot_owner
 --
 
-CREATE INDEX outbox_20270105_subject_idx ON depot_sidecar.outbox_20270105 USING btree (subject);
+CREATE INDEX outbox_20270106_subject_idx ON depot_sidecar.outbox_20270106 USING btree (subject);
 
 
 --
@@ -1590,31 +1621,31 @@ ALTER INDEX depot_sidecar.inbox_subject ATTACH PARTITION depot_sidecar.inbox_def
 
 
 --
--- Name: outbox_20270105_created_at_idx; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106_created_at_idx; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
 --
 
-ALTER INDEX depot_sidecar.outbox_late ATTACH PARTITION depot_sidecar.outbox_20270105_created_at_idx;
-
-
---
--- Name: outbox_20270105_pkey; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
---
-
-ALTER INDEX depot_sidecar.outbox_pkey ATTACH PARTITION depot_sidecar.outbox_20270105_pkey;
+ALTER INDEX depot_sidecar.outbox_late ATTACH PARTITION depot_sidecar.outbox_20270106_created_at_idx;
 
 
 --
--- Name: outbox_20270105_shard_seq_idx; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106_pkey; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
 --
 
-ALTER INDEX depot_sidecar.outbox_unpublished ATTACH PARTITION depot_sidecar.outbox_20270105_shard_seq_idx;
+ALTER INDEX depot_sidecar.outbox_pkey ATTACH PARTITION depot_sidecar.outbox_20270106_pkey;
 
 
 --
--- Name: outbox_20270105_subject_idx; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
+-- Name: outbox_20270106_shard_seq_idx; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
 --
 
-ALTER INDEX depot_sidecar.outbox_subject ATTACH PARTITION depot_sidecar.outbox_20270105_subject_idx;
+ALTER INDEX depot_sidecar.outbox_unpublished ATTACH PARTITION depot_sidecar.outbox_20270106_shard_seq_idx;
+
+
+--
+-- Name: outbox_20270106_subject_idx; Type: INDEX ATTACH; Schema: depot_sidecar; Owner: depot_owner
+--
+
+ALTER INDEX depot_sidecar.outbox_subject ATTACH PARTITION depot_sidecar.outbox_20270106_subject_idx;
 
 
 --
@@ -1676,13 +1707,6 @@ ALTER TABLE depot_sidecar.chassis_intake ENABLE ALWAYS TRIGGER position_at_commi
 
 
 --
--- Name: parked state_from_reason; Type: TRIGGER; Schema: depot_sidecar; Owner: depot_owner
---
-
-CREATE TRIGGER state_from_reason BEFORE INSERT OR UPDATE OF reason ON depot_sidecar.parked FOR EACH ROW EXECUTE FUNCTION depot_sidecar.chassis_state_from_reason();
-
-
---
 -- Name: SCHEMA depot_sidecar; Type: ACL; Schema: -; Owner: depot_owner
 --
 
@@ -1738,14 +1762,6 @@ GRANT ALL ON FUNCTION depot_sidecar.chassis_resume() TO depot_app;
 
 REVOKE ALL ON FUNCTION depot_sidecar.chassis_set_origin(resumed_at timestamp with time zone) FROM PUBLIC;
 GRANT ALL ON FUNCTION depot_sidecar.chassis_set_origin(resumed_at timestamp with time zone) TO depot_app;
-
-
---
--- Name: FUNCTION chassis_state_from_reason(); Type: ACL; Schema: depot_sidecar; Owner: depot_owner
---
-
-REVOKE ALL ON FUNCTION depot_sidecar.chassis_state_from_reason() FROM PUBLIC;
-GRANT ALL ON FUNCTION depot_sidecar.chassis_state_from_reason() TO depot_app;
 
 
 --
@@ -1871,6 +1887,15 @@ GRANT SELECT ON TABLE depot_sidecar.chassis_carried_tables TO depot_verifier;
 
 
 --
+-- Name: TABLE chassis_contracts; Type: ACL; Schema: depot_sidecar; Owner: depot_owner
+--
+
+GRANT SELECT ON TABLE depot_sidecar.chassis_contracts TO web;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE depot_sidecar.chassis_contracts TO depot_app;
+GRANT SELECT ON TABLE depot_sidecar.chassis_contracts TO depot_verifier;
+
+
+--
 -- Name: TABLE chassis_deleted; Type: ACL; Schema: depot_sidecar; Owner: depot_owner
 --
 
@@ -1922,6 +1947,15 @@ GRANT SELECT ON SEQUENCE depot_sidecar.chassis_intake_position_seq TO depot_veri
 GRANT SELECT ON TABLE depot_sidecar.chassis_migrations TO web;
 GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE depot_sidecar.chassis_migrations TO depot_app;
 GRANT SELECT ON TABLE depot_sidecar.chassis_migrations TO depot_verifier;
+
+
+--
+-- Name: TABLE chassis_new_fields; Type: ACL; Schema: depot_sidecar; Owner: depot_owner
+--
+
+GRANT SELECT ON TABLE depot_sidecar.chassis_new_fields TO web;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE depot_sidecar.chassis_new_fields TO depot_app;
+GRANT SELECT ON TABLE depot_sidecar.chassis_new_fields TO depot_verifier;
 
 
 --
@@ -2051,12 +2085,12 @@ GRANT SELECT ON TABLE depot_sidecar.outbox TO depot_verifier;
 
 
 --
--- Name: TABLE outbox_20270105; Type: ACL; Schema: depot_sidecar; Owner: depot_owner
+-- Name: TABLE outbox_20270106; Type: ACL; Schema: depot_sidecar; Owner: depot_owner
 --
 
-GRANT SELECT ON TABLE depot_sidecar.outbox_20270105 TO web;
-GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE depot_sidecar.outbox_20270105 TO depot_app;
-GRANT SELECT ON TABLE depot_sidecar.outbox_20270105 TO depot_verifier;
+GRANT SELECT ON TABLE depot_sidecar.outbox_20270106 TO web;
+GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE depot_sidecar.outbox_20270106 TO depot_app;
+GRANT SELECT ON TABLE depot_sidecar.outbox_20270106 TO depot_verifier;
 
 
 --
