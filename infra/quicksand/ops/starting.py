@@ -9,7 +9,6 @@ from functools import partial
 from quicksand.base import addresses, login
 from quicksand.base.ports import parse_base, split_instance
 from quicksand.base.services import HOSTED, ROOM, SERVICES, SIDECARS
-from quicksand.contracts import deployed
 from quicksand.ops import faults
 from quicksand.ops.upgrade import Upgrades
 from quicksand.runtimes.kubernetes import target
@@ -51,6 +50,8 @@ def _start(
     accept: Collection[str] = (),
     upgrades: Upgrades = NO_UPGRADES,
 ) -> Stack:
+    from quicksand.contracts import deployed  # noqa: PLC0415  `status` must not wait for the chassis
+
     if not (name or remembered.is_claimed()):
         _reject_foreign()
     name = name or remembered.name_or_default()

@@ -3,7 +3,6 @@
 import os
 from pathlib import Path
 
-from chassis.contracts.snapshot import ACCEPT
 from quicksand.base import workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, PYTHON
 from quicksand.base.ports import HOST, split_instance
@@ -50,6 +49,8 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
 
 def migrate(layout: Layout, plan: Plan, service: str, *options: str) -> str:
     """Run a service's migration job with these options, as the role that owns its tables. Returns what it printed."""
+    from chassis.contracts.snapshot import ACCEPT  # noqa: PLC0415  `status` must not wait for the chassis
+
     secrets = passwords.directory(layout, f"migrate-{service}")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(plan), "QS_SECRETS_DIR": str(secrets)}
     if SERVICES[service].sidecar:

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from outside.checkout import copy_code
-from quicksand.base import services
+from quicksand.base import engines, services
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.dev.generate import compose, edge
@@ -19,7 +19,7 @@ from quicksand.load import profiles
 from quicksand.observe import boards
 
 MANIFEST = (CHECKOUT / "services" / "notification" / "service.toml").read_text()
-DRILL = (files.OWN / "provider-down.yml").read_text()
+DRILL = (files.OWN / "mail-refused.yml").read_text()
 PANEL = "- {title: Mine, normal: Flat., unit: none, queries: {all: up}}\n"
 PROFILE = "mine: {what: a test, phases: [[0.5, 10]]}\n"
 
@@ -117,9 +117,9 @@ def test_a_wrong_drill_is_named(tmp_path, text, sentence):
 
 
 def test_a_drill_may_have_a_byte_order_mark(tmp_path):
-    (tmp_path / "provider-down.yml").write_text(DRILL, encoding="utf-8-sig", newline="\r\n")
-    found = declared.read("provider-down", files.Source(own=tmp_path / "provider-down.yml"))
-    assert found == declared.drills()["provider-down"]
+    (tmp_path / "mail-refused.yml").write_text(DRILL, encoding="utf-8-sig", newline="\r\n")
+    found = declared.read("mail-refused", files.Source(own=tmp_path / "mail-refused.yml"))
+    assert found == declared.drills()["mail-refused"]
 
 
 @pytest.mark.parametrize(
@@ -168,6 +168,8 @@ def copy(tmp_path):
     """The tools and the declarations, which a test may spoil."""
     for part in ("infra/quicksand", "infra/rabbitmq", "infra/redis", "loadtest/shop"):
         copy_code(CHECKOUT / part, tmp_path / part)
+    for engine in engines.pinned().values():
+        copy_code(engine, tmp_path / engine.relative_to(CHECKOUT))
     manifests = (CHECKOUT / "quicksand.toml", *CHECKOUT.glob("services/*/s*.toml"))
     for file in (*manifests, files.OWN / "provider-down.yml"):
         (tmp_path / file.relative_to(CHECKOUT)).parent.mkdir(parents=True, exist_ok=True)
