@@ -29,10 +29,10 @@ def folder(service: str, engine: str) -> Path | None:
     return own if engine and (own / "__init__.py").exists() else pinned().get(engine)
 
 
-def in_use() -> dict[str, Path]:
+def in_use(project: Path = CHECKOUT) -> dict[str, Path]:
     """Return the folder of each service's engine, by the service's name."""
     found = {}
-    for file in sorted(CHECKOUT.glob("services/*/service.toml")):
+    for file in sorted(project.glob("services/*/service.toml")):
         with suppress(DeclarationError):
             if (engine := toml_file.load(file).get("engine")) and (place := folder(file.parent.name, str(engine))):
                 found[file.parent.name] = place

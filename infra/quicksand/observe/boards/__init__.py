@@ -63,7 +63,7 @@ class BoardFile:
 def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
     """Load all dashboards, sorted by uid. Raises `StackError`.
 
-    A project's dashboard replaces the built-in dashboard of the same uid.
+    A project's dashboard replaces the built-in dashboard of the same uid, and its panels an engine's of the same title.
     """
     built_in = [_board(file, declarations.load(file, VARIABLES), {}) for file in sorted(BUILT_IN.glob("*.yml"))]
     known = {panel.title: panel for board in built_in for panel in board.panels}
@@ -72,9 +72,12 @@ def boards(project: Path = CHECKOUT) -> tuple[Board, ...]:
     found = {board.uid: board for board in (*built_in, *own.values())}
     for file, board in own.items():
         _check_uids([uid for panel in board.panels for uid in panel.links.values()], found, file)
-    of_engines = [file for folder in engines.in_use().values() for file in folder.glob("panels.yml")]
+    of_engines = [file for folder in engines.in_use(project).values() for file in folder.glob("panels.yml")]
+    titles = {panel.title for board in own.values() for panel in board.panels}
     for file in (*of_engines, *yaml_files.find(project, "services/*/panels.yml")):
         for panel in own_panels(file):
+            if file in of_engines and panel.title in titles:
+                continue
             _check_uids([panel.board, *panel.links.values()], found, file)
             found[panel.board] = _with_panel(found[panel.board], panel, file)
     return tuple(found[uid] for uid in sorted(found))
