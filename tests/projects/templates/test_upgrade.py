@@ -75,6 +75,7 @@ def test_both_copies_move_to_their_engines(version, old):
     for name, source, events in (("billing", "payment", ",booking.cancelled"), ("mail", "notification", "")):
         listens_to = ("--listens-to", f"booking.confirmed{events}") if version == "1.3.0" else ()
         old.types("new-service", name, "--from", source, "--replace-copy", *listens_to)
+        shell(old).types("git add --all && git commit --message Move")
 
     mapping = (old.directory / "services/billing/billing/mapping.py").read_text()
     assert ("round(event.hours * 4000)" if version == "1.4.0" else "# TODO: amount_cents") in mapping

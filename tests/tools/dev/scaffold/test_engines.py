@@ -162,8 +162,8 @@ def test_a_service_with_an_engine_is_no_copy(project):
 
 @pytest.mark.parametrize("has_mapping", [True, False])
 def test_a_copy_is_named_with_its_way_to_the_engine(tmp_path, has_mapping):
-    for name in ("provider.py", "settlement/books.py", "mapping.py" if has_mapping else "history.py"):
-        write(tmp_path / "services/fees/fees" / name, b"")
+    for name in ("provider.py", "settlement/books.py", "mapping.py"):
+        write(tmp_path / "services/fees/fees" / name, b"SKIP_HISTORY = True" if has_mapping else b"")
     write(tmp_path / "services/own/own/provider.py", b"")
 
     [warning] = copies.warnings(tmp_path)

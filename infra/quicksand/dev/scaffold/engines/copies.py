@@ -23,8 +23,9 @@ def is_copy(folder: Path, recipe: Recipe) -> bool:
 
 
 def has_mapping(folder: Path) -> bool:
-    """Copies have had a mapping since 1.4.0."""
-    return (folder / folder.name / "mapping.py").exists()
+    """Whether the copy has a mapping that an engine can use. That of 1.3.0 lacks some names, such as this one."""
+    file = folder / folder.name / "mapping.py"
+    return file.exists() and b"SKIP_HISTORY" in file.read_bytes()
 
 
 def warnings(project: Path) -> Iterator[str]:

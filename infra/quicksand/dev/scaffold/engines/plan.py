@@ -51,7 +51,7 @@ class Plan:
         if name not in SERVICES or not copies.is_copy(folder, recipe):
             raise StackError(f"services/{name} is no copy of {source}: quicksand upgrade names the project's copies")
         if not listens_to and not copies.has_mapping(folder):
-            raise StackError(f"{name} is older than mapping.py: name the events that it consumes, with --listens-to")
+            raise StackError(f"{name} has a mapping of 1.3.0: name the events that it consumes, with --listens-to")
         return cls(recipe, name, _events(recipe, listens_to) if listens_to else [])
 
     @property
