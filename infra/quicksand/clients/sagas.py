@@ -33,7 +33,7 @@ WORK = """
            extract(epoch FROM done_at)::float8 AS done,
            attempt - untried - (done_at IS NOT NULL AND outcome IS NOT DISTINCT FROM 'given up')::int AS tries,
            extract(epoch FROM now() - created_at)::float8 AS age_seconds,
-           greatest(0, extract(epoch FROM due_at - now()))::int AS due_in_seconds
+           greatest(0, date_part('epoch', due_at) - date_part('epoch', now())) AS due_in_seconds
     FROM effects WHERE subject = ANY($1)
     UNION ALL
     SELECT subject, id, type, state, split_part(reason, E'\\n', 1), position, extract(epoch FROM parked_at)::float8,

@@ -306,7 +306,7 @@ async def test_a_connection_is_usable_after_it_could_not_begin(lone, lone_sql):
 
 @pytest.mark.parametrize("run", ["command", "handler"])
 async def test_the_chassis_searches_no_busy_table_of_its_own(instance, lone_sql, run):
-    """A search conflicts with every insert on its index page. The quarantine is seldom written."""
+    """A search conflicts with every insert on its index page. The quarantine and the new fields are seldom written."""
 
     async def endpoint(transaction: CurrentTransaction) -> None:
         thing = make(transaction, "made")
@@ -330,7 +330,7 @@ async def test_the_chassis_searches_no_busy_table_of_its_own(instance, lone_sql,
             WHERE mode = 'SIReadLock' AND pid IN (SELECT pid FROM pg_locks WHERE NOT granted)
         """)
     await both
-    assert {name for [name] in searched} <= {"things_pkey", "quarantine_pkey"}
+    assert {name for [name] in searched} <= {"things_pkey", "quarantine_pkey", "chassis_new_fields_pkey"}
 
 
 async def test_commands_share_a_transaction_unless_they_read(lone, lone_sql):

@@ -118,4 +118,4 @@ def _waits(saga: Saga, subscribers: Subscribers, since: Joined) -> Iterator[str]
     for name, row in saga.open_effects:
         if row["outcome"] is not None or row["age_seconds"] > NEW_SECONDS:
             last = f", last: {row['outcome']}" if row["outcome"] else ""
-            yield f"{name}'s {row['kind']}: attempt {row['tries']}, next in {row['due_in_seconds']} s{last}"
+            yield f"{name}'s {row['kind']}: attempt {row['tries']}, next in {row['due_in_seconds']:.0f} s{last}"
