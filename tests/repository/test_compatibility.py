@@ -15,12 +15,12 @@ from repo_tools.compatibility.schemas import request_breaks, response_breaks
 LEFT_OUT = ("tests", "__pycache__", "*.png", "node_modules", "runs")
 # A file, what stands in it, what somebody makes of that, and what is said of it.
 CHANGES = (
-    ("services/chassis/chassis/http/__init__.py", "import anonymous,", "import anonymous as public,", ()),
+    ("services/chassis/chassis/http/__init__.py", "import cacheable", "import cacheable as public", ()),
     (
         "services/chassis/chassis/http/__init__.py",
-        '"anonymous",',
+        '"cacheable",',
         '"public",',
-        ("chassis.http.anonymous is gone",),
+        ("chassis.http.cacheable is gone",),
     ),
     (
         "services/chassis/chassis/messaging/publishing/outbox.py",

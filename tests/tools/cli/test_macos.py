@@ -34,7 +34,11 @@ def on_macos(code, *words):
 
 
 def test_every_module_of_the_services_and_the_portable_commands_imports():
-    files = [file for file in CHECKOUT.glob("services/*/*/**/*.py") if not {"tests", "versions"} & {*file.parts[-3:]}]
+    files = [
+        file
+        for file in CHECKOUT.glob("services/*/*/**/*.py")
+        if not {"tests", "versions"} & {*file.relative_to(CHECKOUT).parts}
+    ]
     names = {".".join(file.relative_to(CHECKOUT).with_suffix("").parts[2:]) for file in files}
     # An `app` reads its settings, and a `__main__` or an `env` runs, when it is imported.
     modules = {name.removesuffix(".__init__") for name in names if not name.endswith((".__main__", ".env"))}
