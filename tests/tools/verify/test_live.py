@@ -10,6 +10,7 @@ import pytest
 
 from outside.waiting import eventually
 from quicksand.base.errors import StackError
+from quicksand.clients import broker
 from quicksand.clients.primary import primary
 from quicksand.metrics import gateway, verdict
 from quicksand.ops.doctor import overdue, unfinished
@@ -130,6 +131,8 @@ async def test_a_saga_is_in_flight_until_it_is_overdue(world: World, stage: Stag
 
 async def test_a_loss_is_not_in_flight_while_the_queues_are_empty(world: World, monkeypatch) -> None:
     monkeypatch.setattr(window, "STATISTICS_AGE_SECONDS", 0)
+    async with broker.connect(world.addresses) as queues:  # a busy broker still shows an earlier test's messages
+        await eventually(queues.held, lambda held: not held)
     with DAMAGES["inbox"].harm(world):
         report = await check(world, overdue_seconds=86_400)
     assert red(report) == {10}
