@@ -15,7 +15,6 @@ import pytest
 
 from quicksand.base.checkout import PACKAGE
 from quicksand.base.passwords import POSTGRES_ROLES
-from quicksand.base.services import HOSTED
 from quicksand.base.waiting import until
 from quicksand.failover import Node
 from quicksand.ops.backup import restore
@@ -124,6 +123,9 @@ class StatefulSet:
         assert until(lambda: any(pod.api.follows_synchronously() for pod in pods), WAIT_SECONDS, 1)
         return next(pod for pod in pods if pod.api.leads())
 
+    def sql(self, query: str, database: str) -> str:
+        return self.primary().sql(query, f"dbname={database}")
+
     def archive(self, node: str, command: str) -> list[str]:
         return self.pods[node].words(self.pods[node].python, "-m", "quicksand.archive", command)
 
@@ -230,7 +232,7 @@ def test_a_restore_replaces_the_databases_of_nodes_that_are_held(cluster: Statef
     moment = old.sql("SELECT clock_timestamp() FROM pg_sleep(1.1)")
     old.sql("DROP TABLE notes")
 
-    restore.in_place(cluster, restore.Target(datetime.fromisoformat(moment), may_lose=HOSTED), print)
+    restore.in_place(cluster, restore.Target(datetime.fromisoformat(moment)), print)
 
     cluster.primary()
     assert [pod.sql("TABLE notes") for pod in cluster.pods.values()] == ["kept"] * 5
