@@ -23,8 +23,9 @@ from quicksand_email.outcomes import MailAccepted, MailRefused
 from quicksand_email.templates import BrokenTemplateError, Templates
 
 CATALOG = emails.catalog
-KIND = KINDS[0].name
-[SAMPLE] = KINDS[0].samples
+KIND = "order_confirmed"
+[CONFIRMATION] = (kind for kind in KINDS if kind.name == KIND)
+[SAMPLE] = CONFIRMATION.samples
 OTHER = {"amount_cents": 1}
 
 
@@ -39,7 +40,7 @@ def ask(transaction, monkeypatch, subject):
 
     async def handle(**fields):
         wanted = MoneyMailRequested(**{"customer": "ann", "email": "ann@example.com", **SAMPLE, **fields})
-        monkeypatch.setattr(KINDS[0], "to_request", lambda _: wanted)
+        monkeypatch.setattr(CONFIRMATION, "to_request", lambda _: wanted)
         event = OrderConfirmed(subject=subject, customer="ann", email="", total_cents=1, currency="EUR")
         await deliver(transaction, consumer, event)
         return requests(transaction)[-1]
