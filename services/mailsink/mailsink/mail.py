@@ -10,6 +10,8 @@ from email.utils import getaddresses, parsedate_to_datetime
 from functools import lru_cache
 from typing import Any
 
+from mailsink.mime import headers_and_text
+
 SNIPPET_LENGTH = 250  # as in Mailpit
 ADDRESS_HEADERS = {"From": "From", "To": "To", "Cc": "Cc", "Bcc": "Bcc", "Reply-To": "ReplyTo"}
 Address = dict[str, str]
@@ -27,13 +29,13 @@ class Summary:
 
 def summarise(raw: bytes, recipients: list[str]) -> Summary:
     """Summarise an email. Recipients that no header names count as Bcc. The snippet's whitespace is collapsed."""
-    message = message_from_bytes(raw)
+    message, with_text = headers_and_text(raw)
     addresses = {name: _addresses(message, header) for header, name in ADDRESS_HEADERS.items()}
     addresses["From"] = addresses["From"][:1]
     named = {address["Address"].lower() for name in ("To", "Cc", "Bcc") for address in addresses[name]}
     addresses["Bcc"] += [{"Name": "", "Address": safe_text(one)} for one in recipients if one.lower() not in named]
     message_id = _header(message, "Message-ID").strip().removeprefix("<").removesuffix(">")
-    snippet = " ".join(_parts(message)["Text"][: 4 * SNIPPET_LENGTH].split())[:SNIPPET_LENGTH]
+    snippet = " ".join(_parts(with_text)["Text"][: 4 * SNIPPET_LENGTH].split())[:SNIPPET_LENGTH]
     return Summary(message_id, _header(message, "Subject"), addresses, snippet)
 
 

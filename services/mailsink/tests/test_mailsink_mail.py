@@ -1,11 +1,14 @@
 """Reading mail never fails, whatever was sent: a sink that chokes on a mail would make its sender try for ever."""
 
 import json
+from email import message_from_bytes
+from unittest.mock import patch
 
-from hypothesis import example, given
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from mailsink.mail import read_body, summarise
+from mailsink.mime import headers_and_text
 
 HEADER_NAMES = st.sampled_from([b"From", b"To", b"Subject", b"Message-ID", b"Date", b"Content-Type", b"Reply-To"])
 VALUES = st.one_of(
@@ -44,8 +47,31 @@ USUAL = [
     *("--=_b", 'Content-Type: text/plain; charset="utf-8"', "Content-Transfer-Encoding: base64", "", "Y2Fmw6k="),
     *("--=_b", "Content-Type: text/html", "", "<p>caf&eacute;</p>", "--=_b--", ""),
 ]
+ODD = [
+    " folded",
+    "Subject:  wide ",
+    "Content-Type: text/plain",
+    "Content-Disposition: attachment",
+    "--=_b ",
+    "a\n--=_b",
+]
+EDITS = st.tuples(st.integers(0, len(USUAL)), st.integers(0, 2), st.lists(st.sampled_from([*USUAL, *ODD]), max_size=2))
 
 
-def test_the_snippet_of_a_mail_with_text_and_html_is_its_text():
-    summary = summarise("\r\n".join(USUAL).encode(), [])
-    assert (summary.subject, summary.snippet) == ("Tickets", "café")
+def test_a_mail_with_text_and_html_takes_the_shortcut():
+    raw = "\r\n".join(USUAL).encode()
+    mail, text = headers_and_text(raw)
+    assert (mail["Subject"], text.get_content_type()) == ("Tickets", "text/plain")
+    assert summarise(raw, []).snippet == "café"
+
+
+@settings(max_examples=300, derandomize=True, deadline=None)
+@given(edits=st.lists(EDITS, max_size=3))
+def test_the_shortcut_gives_the_summary_of_the_whole_parser(edits):
+    lines = list(USUAL)
+    for start, removed, added in edits:
+        lines[start : start + removed] = added
+    raw = "\r\n".join(lines).encode()
+    with patch("mailsink.mail.headers_and_text", return_value=(message_from_bytes(raw),) * 2):
+        expected = summarise(raw, [])
+    assert summarise(raw, []) == expected
