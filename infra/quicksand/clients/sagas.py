@@ -32,7 +32,7 @@ WORK = """
     SELECT subject, id, kind, NULL AS state, outcome, seq, extract(epoch FROM created_at)::float8 AS at,
            extract(epoch FROM done_at)::float8 AS done,
            attempt - untried - (done_at IS NOT NULL AND outcome IS NOT DISTINCT FROM 'given up')::int AS tries,
-           extract(epoch FROM now() - created_at)::float8 AS age_seconds,
+           date_part('epoch', now()) - date_part('epoch', created_at) AS age_seconds,
            greatest(0, date_part('epoch', due_at) - date_part('epoch', now())) AS due_in_seconds
     FROM effects WHERE subject = ANY($1)
     UNION ALL
