@@ -45,6 +45,6 @@ screenshots: dev grafana-components  # docs/dashboards anew: a stack of its own 
 tools:
 	@infra/native/bootstrap tools
 axe:  # what `dev` installs, a browser, and axe-core for the audits of accessibility
-	@infra/native/bootstrap browser && infra/native/bootstrap node && grafana/install ../tests/shop/web_pages/axe
+	@infra/native/bootstrap browser && grafana/install ../tests/shop/web_pages/axe
 grafana-components:
-	@infra/native/bootstrap node && infra/native/bootstrap browser && grafana/install pictures
+	@infra/native/bootstrap browser && grafana/install pictures

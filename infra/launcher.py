@@ -24,11 +24,13 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-if sys.version_info < (3, 11):  # noqa: UP036  `python3 infra/launcher.py` may be any Python, such as the 3.9 of macOS
+if sys.version_info < (3, 15):  # `python3 infra/launcher.py` may be any Python, such as the 3.9 of macOS
     _venv = Path(__file__).resolve().parents[1] / ".venv"
-    if Path(sys.prefix) != _venv and os.access(_venv / "bin" / "python", os.X_OK):  # made with a newer Python
+    if Path(sys.prefix) != _venv and os.access(_venv / "bin" / "python", os.X_OK):  # it may be newer
         os.execv(_venv / "bin" / "python", [str(_venv / "bin" / "python"), *sys.argv])  # noqa: S606  needs no shell
-    _why = f"Python 3.11 or newer is needed, and this is {sys.version.split()[0]}"
+    if _newer := shutil.which("python3.15"):
+        os.execv(_newer, [_newer, *sys.argv])  # noqa: S606  needs no shell
+    _why = f"Python 3.15 or newer is needed, and this is {sys.version.split()[0]}"
     _fallback = Path(__file__).with_name("testing") / "fallback"
     _portable = sys.argv[1:2] == ["test"] or sys.argv[1:] in (["demo"], ["down"])
     if not (_portable and os.name == "posix" and os.environ.get("RUNTIME") != "native" and shutil.which("docker")):

@@ -19,6 +19,7 @@ jobs:
       - run: docker compose up --wait --wait-timeout 600
       - run: docker compose run --rm tools demo
       - run: docker compose run --rm tools load smoke --rate 5 --duration 15
+      - uses: actions/setup-python@v6
       - run: make up demo RUNTIME=compose
       - if: failure()
         run: docker compose ps --all && docker compose logs --tail 50

@@ -49,6 +49,7 @@ jobs:
       - name: The tag is the version
         run: grep -qxF "version = \"${GITHUB_REF_NAME#v}\"" services/chassis/pyproject.toml
       - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+      - uses: actions/setup-python@v6
       - run: make dev
       - run: .venv/bin/python -m repo_tools.release push "ghcr.io/${GITHUB_REPOSITORY,,}"
 
@@ -60,6 +61,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+      - uses: actions/setup-python@v6
       - run: make dev
       - run: .venv/bin/python -m repo_tools.release bundle "ghcr.io/${GITHUB_REPOSITORY,,}" amd64 arm64
       - run: .venv/bin/python -m repo_tools.release chart "ghcr.io/${GITHUB_REPOSITORY,,}"  # the runner has Helm

@@ -10,10 +10,11 @@ COPY install /packages/
 RUN --mount=type=secret,id=ca,target=/packages/ca.pem cp /packages/ca.pem /packages/ca 2>/dev/null; /packages/install
 
 
-# Like python:3.13-slim, which has no bytecode, but that pip is found in virtual environments only.
+# Like python:3.15-slim, which has no bytecode, but that pip is found in virtual environments only.
 FROM ${IMAGE_DEBIAN} AS python
 RUN --mount=from=packages,source=/packages,target=/packages,rw \
-    /packages/install python3 python3-venv && ln -s python3 /usr/bin/python \
+    /packages/install python3.15 python3.15-venv \
+    && ln -s /usr/bin/python3.15 /usr/local/bin/python3 && ln -s python3 /usr/local/bin/python \
     && find /usr/lib/python3* -name '*.pyc' -delete
 CMD ["python3"]
 

@@ -11,7 +11,7 @@ RUN --mount=type=secret,id=ca \
     && apt-get update -qq "$@" && DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "$@" \
        postgresql pgbackrest pgbouncer etcd-server etcd-client rabbitmq-server redis-server haproxy \
        prometheus prometheus-alertmanager prometheus-pushgateway prometheus-redis-exporter \
-       python3 python3-venv librsvg2-bin curl iproute2 nftables git make procps rsync \
+       python3 librsvg2-bin curl iproute2 nftables git make procps rsync \
     && rm -rf /var/lib/apt/lists/*
 # Python's image has no bytecode of the standard library, and a read-only container would compile it for every process.
 # A new volume takes the mode of its mount point, and the dev container's user may get another id.

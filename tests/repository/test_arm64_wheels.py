@@ -13,15 +13,14 @@ pytestmark = pytest.mark.long
 
 LINUX, MAC = "aarch64-manylinux_2_36", "aarch64-apple-darwin"  # Debian 12's glibc; macOS 13
 IMAGES_PYTHON = re.findall(r"python:(\d+\.\d+)", env_file.read(CHECKOUT / ".env")["IMAGE_PYTHON"])[0]
-OWN_PYTHON = {"tests/shop/gateways/seahaven/requirements.txt": "3.14"}
+OWN_PYTHON = {"infra/postgres/requirements.txt": "3.13"}  # Debian 13's
 PLACES = ("", "infra/**/", "loadtest/", "services/*/", "tests/**/")
 LOCKS = sorted(str(file.relative_to(CHECKOUT)) for at in PLACES for file in CHECKOUT.glob(f"{at}requirements*.txt"))
 WITHOUT_WHEELS = ("localstripe", "python-etcd", "ydiff")  # on every platform; they are pure Python
 CASES = [
     *((lock, LINUX, OWN_PYTHON.get(lock, IMAGES_PYTHON)) for lock in LOCKS),
-    ("requirements-dev.txt", LINUX, "3.11"),
-    ("requirements.txt", MAC, IMAGES_PYTHON),
-    *(("requirements-dev.txt", MAC, python) for python in ("3.12", "3.13", "3.14")),  # gevent has no wheel for 3.11
+    ("infra/postgres/requirements.txt", LINUX, "3.11"),  # Debian 12's
+    ("requirements-dev.txt", MAC, IMAGES_PYTHON),
 ]
 
 

@@ -10,6 +10,12 @@ inputs:
 runs:
   using: composite
   steps:
+    - uses: actions/setup-python@v6  # the version of .python-version
+    - uses: actions/setup-node@v6
+      with: {node-version: 26}
+    - name: The tests' ordinary user finds that Python, too
+      shell: bash
+      run: sudo ln -sf "$(command -v python3.15)" /usr/local/bin/
     - uses: mamba-org/setup-micromamba@v3  # for Compose, Kubernetes, Mailpit and others (infra/offline/conda)
       with: {init-shell: none}
     - name: Debian's keys, and the mirror that its own image uses

@@ -40,6 +40,7 @@ SCRIPT = f"""#!/bin/sh
 unset {" ".join(FOREIGN_VARIABLES)}
 exec "$(dirname "$0")/python" -P -m quicksand "$@"
 """
+OLDEST_PYTHON = (3, 15)
 INSTALL_MUTEX = VENV / "lock"
 PATHS = "quicksand.pth"
 PROGRESS_SECONDS = 20.0
@@ -74,6 +75,7 @@ def enter_without_installing(libraries: str) -> bool:
     if (
         Path(sys.prefix).resolve() != VENV.resolve()
         and PYTHON.exists()
+        and not _is_for_another_python()
         and any(site.joinpath(PATHS).exists() for site in _sites())
     ):
         _exec([str(PYTHON), "-P", "-m", "quicksand", *sys.argv[1:]])
@@ -129,7 +131,10 @@ def is_installed(libraries: str) -> bool:
 
 
 def _is_for_another_python() -> bool:
-    """Whether `.venv` links to a Python that was upgraded to another minor version, and so cannot see the libraries."""
+    """Whether `.venv` is of a Python that is too old, or links to one that has since got another minor version."""
+    versions = (re.fullmatch(r"python3\.(\d+)t?", site.parent.name) for site in _sites())
+    if any(version and (3, int(version[1])) < OLDEST_PYTHON for version in versions):
+        return True
     name = PYTHON.resolve().name
     return bool(re.fullmatch(r"python3\.\d+", name) and _sites()) and not any(VENV.glob(f"lib/{name}*"))
 
@@ -373,7 +378,7 @@ def _install_mutex() -> Iterator[None]:
 
 
 def _exec(command: list[str]) -> NoReturn:
-    variables = _clean_environment() | {"PYTHONUTF8": "1"}  # our files are UTF-8, which Windows does not assume
+    variables = _clean_environment()
     if os.name == "posix":
         os.execve(command[0], command, variables)  # noqa: S606  needs no shell
     signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C also reaches the child; wait while the child cleans up

@@ -12,10 +12,9 @@ To prevent deadlocks, stock rows are locked after the order's row, and sorted by
 
 from collections import Counter
 from collections.abc import Sequence
-from typing import Literal, get_args
+from typing import Literal, TypedDict, get_args
 
 from sqlalchemy.orm import Mapped, mapped_column
-from typing_extensions import TypedDict  # before Python 3.12, pydantic rejects `typing.TypedDict`
 
 from chassis.data import Base, Changes, HotRows, Transaction, Write
 from order.errors import OutOfStockError

@@ -24,7 +24,7 @@ from quicksand.stack import StackError
 
 pytestmark = pytest.mark.long
 
-BASE = "quicksand-offline/python:3.13"
+BASE = "quicksand-today/python:forky"
 IMAGE = "quicksand-lab-test:1"
 COMMAND = [sys.executable, "-m", "quicksand.runtimes.kubernetes.lab"]
 PORT, NODE_PORT = 8000, 30999

@@ -278,7 +278,7 @@ class Localstripe(StandIn):
 
 
 class Seahaven(StandIn):
-    """seahaven-stripe-world. It needs Python 3.14, and so has an environment and a lock of its own."""
+    """seahaven-stripe-world. It has an environment and a lock of its own, so that its bounds limit no other library."""
 
     can = frozenset({"http", "stripe", "idempotency", "search", "slow_refund", "any_currency"})
     cards: ClassVar = Stripe.cards | {"slow_refund": "4000000000007726"}
@@ -288,7 +288,7 @@ class Seahaven(StandIn):
     def running(cls, directory: Path) -> Iterator[str]:
         uv, environment = CHECKOUT / ".venv/bin/uv", directory / "environment"
         python, lock = environment / "bin/python", HERE / "seahaven/requirements.txt"
-        subprocess.run([uv, "venv", "--quiet", "--python", program("python", "3.14.8"), environment], check=True)
+        subprocess.run([uv, "venv", "--quiet", "--python", sys.executable, environment], check=True)
         subprocess.run([uv, "pip", "sync", "--quiet", "--require-hashes", "--python", python, lock], check=True)
         with _serving(python, HERE / "seahaven/serve.py", directory) as url:
             yield f"{url}/worlds/contract"

@@ -1,7 +1,7 @@
 # Generated from services/*/*.toml and the Compose files by `quicksand generate`.
 name: quicksand
 room: room
-images: {python: 'python:3.13.16-slim-trixie', postgres: 'postgres:17.12-trixie', debian: 'debian:13.6-slim', rabbitmq: 'rabbitmq:4.3.7-management',
+images: {python: 'python:3.15.2-slim-trixie', postgres: 'postgres:17.12-trixie', debian: 'debian:13.6-slim', rabbitmq: 'rabbitmq:4.3.7-management',
   redis: 'redis:8.2.11', haproxy: 'haproxy:3.2.26', prometheus: 'prom/prometheus:v3.13.5', alertmanager: 'prom/alertmanager:v0.33.1',
   pushgateway: 'prom/pushgateway:v1.11.1', grafana: 'grafana/grafana:12.4.15', tempo: 'grafana/tempo:2.7.2', postgres_exporter: 'prometheuscommunity/postgres-exporter:v0.18.1',
   redis_exporter: 'oliver006/redis_exporter:v1.69.0-alpine', mailpit: 'axllent/mailpit:v1.30.5'}

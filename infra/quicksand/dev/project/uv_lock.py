@@ -86,6 +86,6 @@ def _entries(requirements_file: str) -> Entries:
 
 
 def _minimal_lock(entries: Iterable[str]) -> str:
-    python = members.declared(CHECKOUT).get("requires-python", ">=3.11")
+    python = members.declared(CHECKOUT).get("requires-python", ">=3.15")
     platforms = json.dumps([NOT_INTEL_MAC, INTEL_MAC])
     return "\n".join([f'version = 1\nrequires-python = "{python}"\nresolution-markers = {platforms}\n', *entries])

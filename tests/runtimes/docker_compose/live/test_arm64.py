@@ -24,7 +24,7 @@ from quicksand.runtimes.native import NativeStack, free_base
 pytestmark = [pytest.mark.long, pytest.mark.phase("no_stack")]
 
 NAME = "quicksand-arm64"
-BASE = "quicksand-offline/python:3.13-arm64"  # it stays, so that the next build finds its cache
+BASE = "quicksand-today/python:forky-arm64"  # it stays, so that the next build finds its cache
 PLATFORM = "--platform=linux/arm64"
 RULE = Path("/usr/lib/binfmt.d/qemu-aarch64.conf")
 START_SECONDS = 600.0
@@ -48,17 +48,19 @@ def emulation(tmp_path: Path) -> Iterator[None]:
 
 
 def make_base(directory: Path) -> None:
-    """Debian 13's Python. The packages are only unpacked, because their scripts would take minutes under QEMU."""
+    """The Python of Debian's next release. The packages are only unpacked, because their scripts would take minutes under QEMU."""
     if not shutil.which("mmdebstrap"):
         run(CHECKOUT, "infra/native/install-packages", "mmdebstrap")
-    sources = subprocess.check_output([CHECKOUT / "infra/offline/debian", "sources", "trixie"])
+    sources = subprocess.check_output([CHECKOUT / "infra/offline/debian", "sources", "forky"])
     (directory / "sources.list").write_bytes(sources)
-    packages = "--include=base-files,coreutils,dash,libstdc++6,mawk,python3-venv"
-    run(directory, "mmdebstrap", "--variant=extract", "--arch=arm64", packages, "trixie", "root", "sources.list")
+    packages = "--include=base-files,coreutils,dash,libstdc++6,mawk,python3.15-venv"
+    run(directory, "mmdebstrap", "--variant=extract", "--arch=arm64", packages, "forky", "root", "sources.list")
+    for name in ("python", "python3"):
+        (directory / "root/usr/bin" / name).symlink_to("python3.15")
     (directory / "root/etc/passwd").write_text("root:x:0:0::/root:/bin/sh\n")
     (certificates := directory / "root/etc/ssl/certs").mkdir(parents=True, exist_ok=True)
     shutil.copy(building.SYSTEM_BUNDLE, certificates)  # Debian's pip loads it at its start
-    # QEMU's default CPU has pointer authentication, which Debian 13 uses. Emulating it makes Python many times slower.
+    # QEMU's default CPU has pointer authentication, which Debian uses. Emulating it makes Python many times slower.
     (directory / "Dockerfile").write_text("FROM scratch\nCOPY . /\nENV QEMU_CPU=neoverse-n1\n")
     run(directory, "docker", "buildx", "build", PLATFORM, "--load", f"--tag={BASE}", "--file=Dockerfile", "root")
 

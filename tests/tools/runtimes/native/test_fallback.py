@@ -113,7 +113,7 @@ def test_with_a_database_the_tests_that_need_no_more_run_on_the_host(host, datab
 def test_with_an_old_python_make_uses_docker_alone(old, programs):
     for program in programs:
         old.has(program)
-    why = "using containers, because this machine has no Python 3.11 or newer with venv\n"
+    why = "using containers, because this machine has no Python 3.15 or newer with venv\n"
     assert old.types("make", "test") == f"{why}{TEST}\n"
     assert old.types("make", "demo") == f"{why}{DEMO}"
     assert old.types("make", "down", "STACK=mine") == f"{why}[compose][--profile][*][down]mine\n"
@@ -143,7 +143,7 @@ def test_with_an_old_python_the_launcher_uses_docker_alone_or_says_what_it_needs
     ast.parse((CHECKOUT / "infra/launcher.py").read_text(), feature_version=(3, 8))
     assert old.types("python3", "infra/launcher.py", "test", "-x").endswith(f"{TEST}[-x]\n")
     assert old.types("python3", "infra/launcher.py", "demo").endswith(DEMO)
-    assert old.types("python3", "infra/launcher.py", "generate", status=1).startswith("Python 3.11 or newer is needed")
+    assert old.types("python3", "infra/launcher.py", "generate", status=1).startswith("Python 3.15 or newer is needed")
 
 
 def test_with_an_old_python_the_launcher_prefers_that_of_the_venv(old):
@@ -151,6 +151,11 @@ def test_with_an_old_python_the_launcher_prefers_that_of_the_venv(old):
     (old.checkout / ".venv/bin").mkdir(parents=True)
     (old.checkout / ".venv/bin/python").symlink_to(old.programs / "newer")
     assert old.types("python3", "infra/launcher.py", "down") == "newer infra/launcher.py down\n"
+
+
+def test_with_an_old_python_the_launcher_takes_a_newer_one_from_the_path(old):
+    old.has("python3.15", 'echo "newer $*"')
+    assert old.types("python3", "infra/launcher.py", "up") == "newer infra/launcher.py up\n"
 
 
 def test_the_fallback_needs_nothing_of_a_newer_bash(old):

@@ -98,7 +98,7 @@ def is_partitioned(node: str) -> bool:
 
 def _ports() -> dict[str, bool]:
     """For each link of the switch, whether it is on the bridge."""
-    if not os.path.ismount(SWITCH):  # Path.is_mount is false for a file in Python 3.11
+    if not Path(SWITCH).is_mount():
         return {}
     links = json.loads(host.run("ip", "-netns", SWITCH.name, "-json", "link", "show"))
     return {link["ifname"]: "master" in link for link in links}
