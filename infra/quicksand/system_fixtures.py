@@ -14,7 +14,7 @@ HOST = pytest.StashKey["Host"]()
 
 
 @pytest.fixture(scope="session")
-async def system_host(pytestconfig: pytest.Config, database_address: str) -> "AsyncIterator[Host]":
+async def system_host(pytestconfig: pytest.Config, database_address: str) -> AsyncIterator[Host]:
     """Load the services and create their databases, once per test run."""
     from quicksand.system.host import hosted  # noqa: PLC0415  see above
 
@@ -24,7 +24,7 @@ async def system_host(pytestconfig: pytest.Config, database_address: str) -> "As
 
 
 @pytest.fixture
-async def system(request: pytest.FixtureRequest, system_host: "Host") -> "AsyncIterator[System]":
+async def system(request: pytest.FixtureRequest, system_host: Host) -> AsyncIterator[System]:
     """A `System`: all services in this process, in virtual time, with fresh databases. It needs no stack.
 
     A failed test prints every step with its changes. The services' warnings are printed after the last test.

@@ -119,7 +119,7 @@ async def outcome(attempt: Attempt, host: str, port: int, password: str) -> str:
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             return await _try(attempt, host, port, password)
-    except (ChannelAccessRefused, InvalidFrameError):
+    except ChannelAccessRefused, InvalidFrameError:
         return REFUSED  # the second is how the client sees a refused vhost: a close where it expects an open
     except ChannelPreconditionFailed as error:
         return REFUSED if attempt.verb == "publish_as_somebody_else_to" else f"let through: {error}"

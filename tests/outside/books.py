@@ -172,7 +172,7 @@ async def open_books(stack: Stack) -> AsyncIterator[Books]:
         yield Books(pools, stack)
 
 
-async def _read_json(connection: "asyncpg.Connection[asyncpg.Record]") -> None:
+async def _read_json(connection: asyncpg.Connection[asyncpg.Record]) -> None:
     await connection.set_type_codec("jsonb", encoder=json.dumps, decoder=json.loads, schema="pg_catalog")
 
 

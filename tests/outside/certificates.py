@@ -24,7 +24,7 @@ class Issued:
     key: Path
     both: Path
 
-    def serving(self, clients_of: "Authority | None" = None) -> ssl.SSLContext:
+    def serving(self, clients_of: Authority | None = None) -> ssl.SSLContext:
         """For a server. With `clients_of`, it wants a client certificate of that authority."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(self.both)

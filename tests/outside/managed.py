@@ -130,7 +130,7 @@ def for_postgres(issued: Issued) -> dict[str, str]:
     return {"ssl": "on", "ssl_cert_file": str(issued.certificate), "ssl_key_file": str(issued.key)}
 
 
-def run(*command: str | Path, variables: Mapping[str, str], stdin: str = "") -> "subprocess.CompletedProcess[str]":
+def run(*command: str | Path, variables: Mapping[str, str], stdin: str = "") -> subprocess.CompletedProcess[str]:
     """A program that knows these variables, and nothing else of this shell."""
     return subprocess.run(
         command,

@@ -3,15 +3,12 @@
 import asyncio
 import time
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
-
-T = TypeVar("T")
 
 POLL_SECONDS = 0.05
 PATIENCE_SECONDS = 45.0  # generous: the machine may be busy with other things
 
 
-async def eventually(
+async def eventually[T](
     look: Callable[[], Awaitable[T]],
     until: Callable[[T], object],
     *,
@@ -36,7 +33,7 @@ async def until(
     await eventually(lambda: asyncio.sleep(0, condition()), bool, seconds=seconds, poll_seconds=poll_seconds)
 
 
-async def lasted(
+async def lasted[T](
     look: Callable[[], Awaitable[T]],
     until: Callable[[T], object],
     *,

@@ -97,7 +97,7 @@ def exists(name: str) -> bool:
     """Whether this is a module, or a name in one."""
     try:
         resolve_name(name)
-    except (ImportError, AttributeError):
+    except ImportError, AttributeError:
         return False
     return True
 

@@ -7,17 +7,17 @@ is valid from 2000 on and never expires, so wrong clocks do no harm. `NO_END` is
 from collections.abc import Iterable
 from datetime import UTC, datetime
 
+lazy from cryptography import x509
+lazy from cryptography.hazmat.primitives import hashes, serialization
+lazy from cryptography.hazmat.primitives.asymmetric import ec
+lazy from cryptography.x509 import oid
+
 BEGINNING = datetime(2000, 1, 1, tzinfo=UTC)
 NO_END = datetime(9999, 12, 31, 23, 59, 59, tzinfo=UTC)
 
 
 def new_pair(cluster: str, hosts: Iterable[str]) -> tuple[str, str]:
     """Return a new key and its certificate in PEM, valid for both server and client authentication."""
-    from cryptography import x509  # noqa: PLC0415  imported late, so that other commands start faster
-    from cryptography.hazmat.primitives import hashes, serialization  # noqa: PLC0415  likewise
-    from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  likewise
-    from cryptography.x509 import oid  # noqa: PLC0415  likewise
-
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(oid.NameOID.COMMON_NAME, cluster)])
     both_sides = x509.ExtendedKeyUsage([oid.ExtendedKeyUsageOID.SERVER_AUTH, oid.ExtendedKeyUsageOID.CLIENT_AUTH])

@@ -5,7 +5,7 @@ from collections.abc import Hashable, Mapping
 from copy import deepcopy
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import yaml
 from pydantic import TypeAdapter, ValidationError
@@ -14,7 +14,6 @@ from pydantic_core import ErrorDetails
 from quicksand.base import text
 from quicksand.base.errors import StackError
 
-T = TypeVar("T")
 REWORDED = dict.fromkeys(("extra_forbidden", "unexpected_keyword_argument"), "unknown field")
 NO_NUMBER = "write a number, or null to switch an optional limit off: false, off, no and their opposites are no numbers"
 _adapter = lru_cache(TypeAdapter)  # cached, because building an adapter takes far longer than a validation
@@ -52,7 +51,7 @@ def _parsed(content: str) -> Any:
     return yaml.load(content, _Loader)  # noqa: S506  it is a SafeLoader
 
 
-def validated(model: type[T], document: object, file: Path, *, within: str = "", **given: str) -> T:
+def validated[T](model: type[T], document: object, file: Path, *, within: str = "", **given: str) -> T:
     """Validate the document, with the `given` fields added. Raises `StackError`.
 
     If the document is only a section of `file`, `within` is the section's key, for the error message.
@@ -87,7 +86,7 @@ def _boolean_for_number(adapter: TypeAdapter[Any], document: object) -> list[str
         for problem in error.errors(include_url=False):
             if problem["input"] is ...:
                 expected[tuple(_split_location(problem, document)[0])].add(problem["type"])
-    except (TypeError, AttributeError):  # a project's validator cannot take the placeholder
+    except TypeError, AttributeError:  # a project's validator cannot take the placeholder
         return []
     for path, types in expected.items():
         if types & {"int_type", "float_type"} and not types & {"bool_type", "literal_error"}:

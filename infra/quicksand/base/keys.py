@@ -7,6 +7,9 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
+lazy from cryptography.hazmat.primitives.asymmetric import ec
+lazy from jwt.algorithms import ECAlgorithm
+
 from quicksand.base.files import write_atomically
 
 Jwk = dict[str, Any]
@@ -16,9 +19,6 @@ RELOAD_SECONDS = 2.0  # how long the services may take to reload a changed key f
 
 def new_key() -> Jwk:
     """Generate a private ES256 key."""
-    from cryptography.hazmat.primitives.asymmetric import ec  # noqa: PLC0415  imported late, for a faster start
-    from jwt.algorithms import ECAlgorithm  # noqa: PLC0415  likewise
-
     key: Jwk = ECAlgorithm.to_jwk(ec.generate_private_key(ec.SECP256R1()), as_dict=True)
     return {**key, "kid": secrets.token_hex(4), "alg": "ES256", "use": "sig"}
 

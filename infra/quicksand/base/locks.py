@@ -24,7 +24,7 @@ def try_lock(file: Path) -> Iterator[bool]:
     with file.open("a") as opened:
         try:
             _lock(opened.fileno())
-        except (BlockingIOError, PermissionError):
+        except BlockingIOError, PermissionError:
             held = False
         else:
             held = True

@@ -5,6 +5,7 @@ import re
 import sys
 from collections.abc import Iterable
 from typing import Any, ClassVar, NoReturn
+lazy from difflib import get_close_matches
 
 from quicksand.base.checkout import located
 
@@ -42,6 +43,4 @@ class Parser(argparse.ArgumentParser):
 
 def nearest(word: str, known: Iterable[str]) -> str:
     """Return the known word that is closest to `word`, or an empty string if none is similar."""
-    from difflib import get_close_matches  # noqa: PLC0415  only needed for an error
-
     return "".join(get_close_matches(word, list(known), n=1))

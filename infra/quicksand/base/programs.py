@@ -24,7 +24,7 @@ def run(
     check: bool = True,
     advice: str = "try again",
     **options: Any,
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     """Run a program with the `options` of `subprocess.run`. Its input and output are UTF-8. Errors call it `name`.
 
     Raises `StackError` with `advice` if it cannot be started or times out. With `check`, raises `ProgramError` if it

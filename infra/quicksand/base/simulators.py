@@ -132,7 +132,7 @@ def _simulator(file: Path) -> Simulator:
     name = file.parent.name
     if not matches(WORD, name):
         raise DeclarationError(f"{file}: {name} cannot be a Python package's name: rename the folder")
-    declared = DEFAULTS | {"container": name} | toml_file.load(file)
+    declared: dict[str, Any] = DEFAULTS | {"container": name} | toml_file.load(file)
     toml_file.check(file, declared, FIELDS)
     if declared["serves"] not in declared["ports"]:
         raise DeclarationError(f"{file}: serves must be one of its ports: {', '.join(declared['ports'])}")

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+lazy import jwt
+
 from quicksand.base.errors import StackError
 
 ALGORITHM = "ES256"
@@ -20,8 +22,6 @@ class Signer:
 
     def __init__(self, key_file: Path, *, production: bool = False) -> None:
         """Load the key. Raises `StackError` if it is unreadable, or is the public development key in production."""
-        import jwt  # noqa: PLC0415  imported late, so that commands without tokens start faster
-
         try:
             key = json.loads(key_file.read_bytes())
             self._key, self._kid = jwt.PyJWK(key, ALGORITHM), key["kid"]
@@ -53,8 +53,6 @@ class Signer:
 
         A token has no `iat` or `nbf`, which would make it invalid after the clock is set back.
         """
-        import jwt  # noqa: PLC0415  imported late, as in `__init__`
-
         standard = {"exp": int(time.time() + lifetime_seconds), "aud": AUDIENCE}
         return jwt.encode({**standard, **claims}, self._key, ALGORITHM, headers={"kid": self._kid})
 

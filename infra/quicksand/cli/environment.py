@@ -359,7 +359,7 @@ def _create() -> None:
     own = find_spec("pip") if find_spec("ensurepip") is None else None  # Debian's Python comes without ensurepip
     try:
         venv.create(VENV, symlinks=os.name == "posix", with_pip=own is None)
-    except (subprocess.CalledProcessError, SystemExit):
+    except subprocess.CalledProcessError, SystemExit:
         raise StackError(f"{sys.executable} cannot make an environment: install python3-venv") from None
     if own and own.origin:
         shutil.copytree(Path(own.origin).parent, _sites()[0] / "pip")

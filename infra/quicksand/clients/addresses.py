@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Self, TypeVar
+from typing import Self
 
 from quicksand import runtimes
 from quicksand.base import addresses, own_servers, passwords, text
@@ -18,12 +18,8 @@ from quicksand.base.errors import StackError
 from quicksand.base.services import HOSTS, PER_ENVIRONMENT, SIDECARS, TLS_FILES
 from quicksand.base.simulators import SIMULATORS
 from quicksand.stack import Settings, Stack, simulated
-
-if TYPE_CHECKING:
-    from chassis.data import DatabaseSettings
-    from quicksand.clients.servers import Servers
-
-AddressesT = TypeVar("AddressesT", bound="Addresses")
+lazy from chassis.data import DatabaseSettings
+lazy from quicksand.clients.servers import Servers, sidecar_databases, sidecar_variables
 
 # Field of `Addresses` -> environment variable.
 VARIABLES = {
@@ -56,16 +52,16 @@ class Addresses:
     verifier_password: str
     monitor_password: str
     pushgateway: str = ""
-    own: "Servers | None" = None
+    own: Servers | None = None
     replaced: frozenset[str] = frozenset()  # simulators that the services no longer use
-    sidecars: "Mapping[str, DatabaseSettings]" = dataclasses.field(default_factory=dict)
+    sidecars: Mapping[str, DatabaseSettings] = dataclasses.field(default_factory=dict)
     sidecar_roles: Mapping[str, str] = dataclasses.field(default_factory=dict)
 
     def role_of(self, service: str) -> str:
         """Return the database role that the service logs in with."""
         return self.sidecar_roles.get(service) or (self.own.roles[service] if self.own else f"{service}_app")
 
-    def external_database(self, service: str) -> "DatabaseSettings | None":
+    def external_database(self, service: str) -> DatabaseSettings | None:
         """Return `verifier`'s settings for the service's database, or `None` if the stack's own Postgres has it."""
         return self.sidecars.get(service) or (self.own.databases[service] if self.own else None)
 
@@ -109,8 +105,6 @@ class Addresses:
 
     @classmethod
     def _on_own_servers(cls, given: Mapping[str, str]) -> Self:
-        from quicksand.clients.servers import Servers  # noqa: PLC0415  slow to import
-
         variables = own_servers.variables(given=given)
         if not variables.get("EDGE_URL"):
             variables = _local_stack_variables(variables.get("STACK")) | variables
@@ -130,11 +124,11 @@ class Addresses:
         )
 
 
-def _with_sidecars(found: AddressesT, given: Mapping[str, str], settings: Settings) -> AddressesT:
+def _with_sidecars[AddressesT: "Addresses"](
+    found: AddressesT, given: Mapping[str, str], settings: Settings
+) -> AddressesT:
     if not SIDECARS:
         return found
-    from quicksand.clients.servers import sidecar_databases, sidecar_variables  # noqa: PLC0415  slow to import
-
     roles = {name: sidecar_variables(name, given, settings)["QS_DATABASE_USER"] for name in SIDECARS}
     return replace(found, sidecars=sidecar_databases(given, found.verifier_password, settings), sidecar_roles=roles)
 
@@ -184,7 +178,7 @@ def _read_passwords(given: Mapping[str, str]) -> dict[str, str]:
         file = Path(given.get("QS_SECRETS_DIR", "/run/secrets"), field)
         try:
             found[field] = given.get(field.upper()) or next((line.strip() for _, line in text.lines(file)), "")
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             continue
         except OSError as error:
             raise StackError(f"{file} cannot be read ({error.strerror}): it holds a password") from None

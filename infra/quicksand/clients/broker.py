@@ -126,7 +126,7 @@ class Broker:
         found = await self._count(row)
         return None if found is None else found.ready
 
-    async def _count(self, row: Mapping[str, Any]) -> "Count | None":
+    async def _count(self, row: Mapping[str, Any]) -> Count | None:
         vhost, queue = row["vhost"], row["name"]
         try:
             channel = self._channels.get(vhost)

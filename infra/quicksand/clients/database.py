@@ -6,7 +6,6 @@ from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta
-from typing import TypeAlias
 from uuid import UUID
 
 import asyncpg
@@ -56,7 +55,7 @@ FIRST_ID = "rpad(lpad(to_hex(floor(extract(epoch FROM {}) * 1000)::bigint), 12, 
 # An outbox row's id, or one of its creation time if that is later. Compare this with `kept_since` and `joined`.
 CREATED_ID = f"greatest(id, {FIRST_ID.format('created_at')})"
 
-Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
+type Connection = asyncpg.Connection[asyncpg.Record]
 Node = dict[str, Connection]
 """The argument of a service's check: a read-only asyncpg connection to each database, by service name.
 

@@ -40,7 +40,7 @@ async def reachable(
     """
     opened: list[Connection] = []
 
-    async def find_primary(service: str) -> "Connection | StackError":
+    async def find_primary(service: str) -> Connection | StackError:
         failures = []
         for address in nodes_of(addresses, service):
             try:

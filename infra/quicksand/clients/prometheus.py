@@ -77,13 +77,13 @@ class Prometheus:
             response = http.request("GET", url, timeout_seconds=self._timeout_seconds)
             if response.ok:
                 return json.loads(response.body)["data"]
-        except (ValueError, LookupError, TypeError, http.NotHttpError):  # a bad URL, or not Prometheus' response
+        except ValueError, LookupError, TypeError, http.NotHttpError:  # a bad URL, or not Prometheus' response
             raise StackError(f"{self._url} is not a Prometheus: give its URL, as in http://localhost:9090") from None
         except OSError as error:
             raise StackError(f"no Prometheus responds at {self._url} ({error}): start a stack first") from None
         try:
             reason = json.loads(response.body)["error"]
-        except (ValueError, LookupError, TypeError):  # a Prometheus that is still starting responds in plain text
+        except ValueError, LookupError, TypeError:  # a Prometheus that is still starting responds in plain text
             reason = response.reason
         raise StackError(f"Prometheus rejected {parameters.get('query', what)}: {reason}")
 

@@ -7,7 +7,7 @@ only when needed, because it imports the chassis, which takes a second and needs
 import ssl
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Self, TypeVar
+from typing import Self
 
 from pydantic import ValidationError
 
@@ -19,8 +19,6 @@ from chassis.schema.namespace import sidecar_role
 from quicksand.base import own_servers
 from quicksand.base.errors import StackError
 from quicksand.base.services import DECLARED, IN_CONTAINER, SERVICES, SIDECARS
-
-GroupT = TypeVar("GroupT", bound=SettingsGroup)
 
 
 @dataclass(frozen=True)
@@ -94,7 +92,9 @@ def sidecar_variables(name: str, given: Mapping[str, str], settings: Mapping[str
     return sidecar.in_checkout({**variables, **sidecar.overridden(given), **settings.get(name, {})})
 
 
-def _load_settings(kind: type[GroupT], group: str, variables: Mapping[str, str], /, **own: str) -> GroupT:
+def _load_settings[GroupT: SettingsGroup](
+    kind: type[GroupT], group: str, variables: Mapping[str, str], /, **own: str
+) -> GroupT:
     """Build a group of settings from its `QS_GROUP_*` variables. The values in `own` override the variables."""
     names = {field: f"{PREFIX}{group}_{field}".upper() for field in kind.model_fields}
     try:

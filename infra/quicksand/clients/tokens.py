@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Self
 
 from quicksand.base.tokens import ADMIN, Signer
+lazy from quicksand import runtimes
 
 __all__ = ["ADMIN", "Tokens"]
 
@@ -23,6 +24,4 @@ class Tokens(Signer):
 
 
 def _key_of(name: str | None) -> Path:
-    from quicksand import runtimes  # noqa: PLC0415  slow, and load workers with a key file do not need it
-
     return runtimes.running(name).signing_key

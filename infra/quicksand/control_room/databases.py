@@ -5,7 +5,7 @@ import math
 import os
 import time
 from collections import defaultdict, deque
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 import asyncpg
 
@@ -14,6 +14,7 @@ from quicksand.base.failures import Failures
 from quicksand.base.services import HOSTED, SERVICES, SIDECARS
 from quicksand.control_room.places import Places
 from quicksand.control_room.snapshot import Node
+lazy from quicksand.clients.servers import sidecar_databases
 
 if TYPE_CHECKING:
     from chassis.data import DatabaseSettings
@@ -29,7 +30,7 @@ STATE_QUERY = """
            (SELECT sum(xact_commit)::float8 FROM pg_stat_database) AS commits
 """
 
-Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
+type Connection = asyncpg.Connection[asyncpg.Record]
 
 
 class AwayError(StackError):
@@ -94,7 +95,7 @@ class Server:
 class ApplicationServer(Server):
     """The Postgres of an existing application, which holds a sidecar's database. Any of its nodes may be used."""
 
-    def __init__(self, sidecar: str, settings: "DatabaseSettings") -> None:
+    def __init__(self, sidecar: str, settings: DatabaseSettings) -> None:
         super().__init__(f"the database of {sidecar}", settings.hosts, settings.password.get_secret_value())
         self._settings = settings
 
@@ -111,8 +112,6 @@ class ApplicationServer(Server):
 
 
 def _application_servers(password: str) -> dict[str, Server]:
-    from quicksand.clients.servers import sidecar_databases  # noqa: PLC0415  slow: imports the chassis
-
     return {name: ApplicationServer(name, each) for name, each in sidecar_databases(os.environ, password, {}).items()}
 
 

@@ -2,7 +2,6 @@
 
 import asyncio
 import time
-from typing import TypeVar
 
 import aiohttp
 
@@ -17,7 +16,6 @@ from quicksand.control_room.outside import FAILURES, GRACE_SECONDS, HealthChecks
 from quicksand.control_room.places import Places
 from quicksand.control_room.snapshot import Flow, Instance, Lane, Node, Outside, Seen
 
-Server = TypeVar("Server", Node, Outside)
 START_SECONDS = 150.0  # for this long after the control room's start, a missing component counts as starting
 
 
@@ -64,7 +62,7 @@ class Poller:
         snapshot.starting = time.monotonic() < self._starting_until
         return snapshot
 
-    def _debounced(self, name: str, latest: Server) -> Server:
+    def _debounced[Server: (Node, Outside)](self, name: str, latest: Server) -> Server:
         """Return a server's latest state, but ignore a single timeout, which a busy host may cause."""
         last, self._last[name] = self._last.get(name), latest
         return last if latest.state == "silent" and isinstance(last, type(latest)) and last.state == "ready" else latest

@@ -17,7 +17,7 @@ class Rule(NamedTuple):
     main: bool = False
 
     @classmethod
-    def named(cls, name: str) -> "Rule":
+    def named(cls, name: str) -> Rule:
         """Make default texts for an invariant of which only the name is known."""
         return cls(
             f"{name}'s checks" if name in SERVICES else name,

@@ -102,5 +102,5 @@ def _summary(line: str) -> str:
     try:
         parsed = json.loads(line)
         return f"{parsed['service']}: {parsed['event']}"
-    except (ValueError, LookupError):
+    except ValueError, LookupError:
         return line.strip()

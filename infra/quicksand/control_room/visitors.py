@@ -90,7 +90,7 @@ class ScriptClient(Client):
             raise StackError(error_message(request, response, transport.failure))
         try:
             return UUID(str(response.json["id"]))
-        except (TypeError, KeyError, ValueError):
+        except TypeError, KeyError, ValueError:
             return None
 
     def _visit(self, transport: Direct) -> Response | None:

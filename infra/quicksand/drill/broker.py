@@ -11,6 +11,7 @@ from quicksand.stack import Stack, StackError
 from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import with_live_partitions
+lazy from quicksand.topology import apply  # it imports the chassis, which does not load on Windows
 
 BROKER, USER, EXCHANGE = "rabbitmq", "topology", "events"
 LIMIT = "max-connections"
@@ -116,8 +117,6 @@ class Wiped(BrokerFault):
 
 def _wipe(api: Management, vhosts: Sequence[str]) -> None:
     """Delete these vhosts, and declare the whole topology again."""
-    from quicksand.topology import apply  # noqa: PLC0415  it imports the chassis, which does not load on Windows
-
     definitions = with_live_partitions(read_definitions(), api)
     try:
         for vhost in vhosts:

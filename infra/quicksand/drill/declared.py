@@ -30,7 +30,7 @@ BUILT_IN = (Broken, Starved, Cut, Premature, Buggy, Misdated, Commanded, Misconf
 class Together(Fault):
     """Several faults that are active at the same time."""
 
-    together: tuple["AnyFault", ...] = Field(min_length=2)
+    together: tuple[AnyFault, ...] = Field(min_length=2)
 
     def __str__(self) -> str:
         return "; ".join(map(str, self.together))

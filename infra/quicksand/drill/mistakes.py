@@ -190,7 +190,7 @@ class Locked(Fault):
         finally:
             await connection.close()
 
-    async def _lock(self, connection: "asyncpg.Connection[asyncpg.Record]") -> None:
+    async def _lock(self, connection: asyncpg.Connection[asyncpg.Record]) -> None:
         async for _ in polls(ROWS_SECONDS, POLL_SECONDS):
             if await connection.execute(self.lock) != NO_ROWS:
                 return

@@ -4,6 +4,7 @@ import json
 from itertools import pairwise
 from math import inf, nan
 from pathlib import Path
+from typing import Any
 
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
@@ -41,7 +42,8 @@ def draw_all(run: Path) -> int:
     first, last = min(line[0] for line in times if line), max(line[-1] for line in times if line)
     DIRECTORY.mkdir(parents=True, exist_ok=True)
     drawn = 0
-    for fault, following in pairwise([*faults, {"at": inf}]):
+    never: dict[str, Any] = {"at": inf}
+    for fault, following in pairwise([*faults, never]):
         drill, begun = drills()[fault["name"]], fault["at"] - started
         until_next = following["at"] - fault["at"]
         end = min(until_next, MAX_SECONDS, last - begun)

@@ -99,5 +99,5 @@ def read(run: Path) -> dict[str, Result]:
     """Read a run's results by drill, in the order of the faults. Raises `StackError` if it has none."""
     try:
         return _RECORD.validate_json((run / FILE).read_bytes())
-    except (OSError, ValidationError):
+    except OSError, ValidationError:
         raise StackError(f"{run} has no readable {FILE}: name a run of quicksand drill") from None

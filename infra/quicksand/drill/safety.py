@@ -1,13 +1,10 @@
 """Safeguards for commands that inject faults: a confirmation in production, and an undo that survives Ctrl-C."""
 
 from collections.abc import Awaitable
-from typing import TypeVar
 
 from quicksand.cli import guard
 from quicksand.load.interruption import run_cancelling_once
 from quicksand.stack import Stack
-
-T = TypeVar("T")
 
 UNDOING = "\nundoing the faults; Ctrl-\\ ends at once, and leaves them active"
 
@@ -21,6 +18,6 @@ def confirm_production(stack: Stack) -> None:
         guard.confirm(stack.name, "disturbs")
 
 
-def run_to_undo(work: Awaitable[T]) -> T:
+def run_to_undo[T](work: Awaitable[T]) -> T:
     """Run `work` like `asyncio.run`, but ignore a second Ctrl-C, which would cancel the undoing of the faults."""
     return run_cancelling_once(work, UNDOING)

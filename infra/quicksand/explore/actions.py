@@ -29,7 +29,7 @@ class Action:
 
     function: Function
     choices: Mapping[str, Sequence[Any]]
-    after: "Action | None"
+    after: Action | None
     when: Callable[..., object] | None
     retried: bool
 
@@ -137,5 +137,5 @@ def _is_literal(value: object) -> bool:
     """Whether the value can be printed as a literal in a regression test."""
     try:
         return bool(ast.literal_eval(repr(value)) == value)
-    except (ValueError, SyntaxError):
+    except ValueError, SyntaxError:
         return False

@@ -107,7 +107,7 @@ class Clients:
             self.results[key] = await action(*self._arguments(action, step.saga), **deepcopy(step.values))
         except ResponseError as error:
             self.rejections[action.name] = str(error)
-        except (StackError, ViolationError):
+        except StackError, ViolationError:
             raise
         except AssertionError as error:
             raise ViolationError(f"An assertion of the action {action.name} fails", [described(error)]) from None

@@ -30,7 +30,7 @@ class Deviation:
     plan: Plan
 
     @property
-    def family(self) -> Hashable:
+    def family(self) -> object:
         """The kind without its service, event or action, such as "a lost response" or "a timer that fires first"."""
         if self.kind in (REPETITION, SECOND_SAGA):
             return self.kind

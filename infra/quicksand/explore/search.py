@@ -47,7 +47,7 @@ class Search:
     max_seconds: float = math.inf
     max_histories: float = math.inf
     max_further: float = math.inf  # the limit for histories after the single faults
-    progress: Callable[["Search"], None] = lambda _: None
+    progress: Callable[[Search], None] = lambda _: None
     interrupted: bool = False
 
     phase: Phase = "paths"

@@ -87,7 +87,7 @@ class Workers:
                 self._busy[pipe].append(result := pipe.recv())
                 if not isinstance(result, History):
                     del self._busy[pipe]
-        except (EOFError, ConnectionError):
+        except EOFError, ConnectionError:
             raise StackError("a worker has died, perhaps for lack of memory: try --workers 1") from None
 
 

@@ -6,9 +6,6 @@ import signal
 from collections.abc import Awaitable
 from contextlib import suppress
 from types import FrameType
-from typing import TypeVar
-
-T = TypeVar("T")
 
 STDERR = 2
 
@@ -19,7 +16,7 @@ def notify(message: str) -> None:
         os.write(STDERR, f"{message}\n".encode())
 
 
-def run_cancelling_once(work: Awaitable[T], notice: str = "") -> T:
+def run_cancelling_once[T](work: Awaitable[T], notice: str = "") -> T:
     """Like `asyncio.run`, but only the first Ctrl-C has an effect: it prints `notice`, and cancels the work.
 
     Later ones are ignored, because they would cancel the cleanup. Programs such as `timeout` send their signal twice.

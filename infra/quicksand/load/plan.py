@@ -74,7 +74,7 @@ class Plan(BaseModel):
         (self.directory / "interrupted").touch()
         self.stop_file.touch()
 
-    def aside(self, purpose: str) -> "Plan":
+    def aside(self, purpose: str) -> Plan:
         """Return a copy with its own idempotency keys and seed, whose sagas do not count as this run's."""
         return self.model_copy(update={"run": f"{purpose}-{uuid4().hex[-12:]}", "seed": f"{self.seed}/{purpose}"})
 
@@ -85,5 +85,5 @@ class Plan(BaseModel):
         return file
 
     @classmethod
-    def read(cls, file: Path) -> "Plan":
+    def read(cls, file: Path) -> Plan:
         return cls.model_validate_json(file.read_text())

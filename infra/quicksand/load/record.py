@@ -3,7 +3,7 @@
 import csv
 from collections.abc import AsyncIterable, Iterator
 from pathlib import Path
-from typing import IO, NamedTuple, Self, TypeVar
+from typing import IO, NamedTuple, Self
 
 from quicksand.base import text
 from quicksand.metrics.load import Result, result_of
@@ -60,9 +60,6 @@ class Saga(NamedTuple):
         return f"{self.status} ({self.reason})" if self.reason else self.status
 
 
-RowT = TypeVar("RowT", Request, Second)
-
-
 class Lines:
     """Writes rows to a CSV file, after a header with the columns' names."""
 
@@ -99,7 +96,7 @@ def sagas(directory: Path) -> Iterator[Saga]:
         yield Saga(float(placed), float(took) if took else None, status, reason)
 
 
-def _rows(file: Path, kind: type[RowT]) -> Iterator[RowT]:
+def _rows[RowT: (Request, Second)](file: Path, kind: type[RowT]) -> Iterator[RowT]:
     types = tuple(kind.__annotations__.values())
     return (kind(*(make(cell) for make, cell in zip(types, row, strict=True))) for row in _csv_rows(file))
 

@@ -47,7 +47,7 @@ class ResourceSampler(Reading):
     """Takes samples. The base class is an async context manager that connects to each database on the primary."""
 
     @property
-    def primary(self) -> "asyncpg.Connection[Any]":
+    def primary(self) -> asyncpg.Connection[Any]:
         """A connection to the primary, in any of the services' databases."""
         return self._connections[DATABASES[0]]
 

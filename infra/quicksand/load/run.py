@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
+lazy import resource  # Windows lacks this module
 
 from quicksand.base import killed
 from quicksand.base.failures import Failures
@@ -235,8 +236,6 @@ async def _wait_for_primary(stack: Stack) -> None:
 
 def _raise_file_limit(number: int) -> None:
     if sys.platform != "win32":  # Windows has no limit on open files
-        import resource  # noqa: PLC0415  Windows lacks this module
-
         soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
         if soft < number <= hard:
             resource.setrlimit(resource.RLIMIT_NOFILE, (number, hard))

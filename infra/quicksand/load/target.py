@@ -28,12 +28,12 @@ class Target:
     tokens: Tokens
 
     @classmethod
-    def find(cls, name: str | None) -> "Target":
+    def find(cls, name: str | None) -> Target:
         """Return the stack of this name as a target. Raises `StackError` if the stack is not running."""
         return cls.of(runtimes.running(name))
 
     @classmethod
-    def of(cls, stack: Stack) -> "Target":
+    def of(cls, stack: Stack) -> Target:
         """Return this stack as a target. The variables EDGE_URL and PROMETHEUS_URL override its addresses."""
         overrides = {key: os.environ[key] for key in ("EDGE_URL", "PROMETHEUS_URL") if os.environ.get(key)}
         defaults = stack.addresses

@@ -29,7 +29,7 @@ class Rule(BaseModel):
     annotations: dict[str, str] = {}
 
     @model_validator(mode="after")
-    def _is_complete(self) -> "Rule":
+    def _is_complete(self) -> Rule:
         if bool(self.alert) == bool(self.record):
             raise ValueError("a rule has its name either under alert or under record")
         if self.record and (self.pending or self.keep_firing_for or self.annotations):

@@ -88,7 +88,7 @@ class Declared(BaseModel):
     all: str = ""
 
     @model_validator(mode="after")
-    def _is_of_one_kind(self) -> "Declared":
+    def _is_of_one_kind(self) -> Declared:
         latency = self.histogram and self.seconds and not (self.bad or self.all)
         ratio = (
             "[WINDOW]" in self.bad and "[WINDOW]" in self.all and not (self.histogram or self.seconds or self.labels)

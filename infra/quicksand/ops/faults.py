@@ -9,6 +9,7 @@ import time
 
 from quicksand.runtimes.select import running
 from quicksand.stack import Stack, StackError
+lazy from quicksand.metrics import faults
 
 COMMANDS = {
     "kill": "send SIGKILL to a component and its child processes; it is restarted",
@@ -24,8 +25,6 @@ SHOWN_SECONDS = 6  # the shortest band: Prometheus scrapes every 5 s, and might 
 
 
 def perform(stack: Stack, command: str, component: str) -> None:
-    from quicksand.metrics import faults  # noqa: PLC0415  keeps `quicksand status` quick to start
-
     gateway = _gateway(stack)
     if command in LASTING:
         getattr(stack, command)(component)
@@ -50,8 +49,6 @@ def perform(stack: Stack, command: str, component: str) -> None:
 
 def clear_metrics(name: str) -> None:
     """Delete the metrics of a stack's active faults, before `up` or `down`. Do nothing if the stack is not running."""
-    from quicksand.metrics import faults  # noqa: PLC0415  keeps `quicksand status` quick to start
-
     try:
         faults.end_all(_gateway(running(name)))
     except StackError:
@@ -59,8 +56,6 @@ def clear_metrics(name: str) -> None:
 
 
 def _end_lasting(gateway: str, component: str) -> bool:
-    from quicksand.metrics import faults  # noqa: PLC0415  keeps `quicksand status` quick to start
-
     return all([faults.end(gateway, fault, component) for fault in LASTING])  # noqa: C419  a list, so that every fault is ended
 
 

@@ -27,6 +27,8 @@ from quicksand.runtimes.select import RUNTIMES, for_down, implementation, runnin
 from quicksand.stack import Component, Stack, StackError, lock, remembered, rotation
 from quicksand.stack.rotation import KINDS, TOKENS
 from quicksand.stack.settings import parse
+lazy from quicksand.runtimes.docker import production
+lazy from quicksand.runtimes.swarm import own
 
 ALL = "all"  # stands for every kind of secret in `rotate`
 
@@ -223,8 +225,6 @@ def _rotate(arguments: argparse.Namespace) -> None:
     if unknown := [kind for kind in kinds if kind not in (*KINDS, ALL)]:
         raise StackError(f"no secrets are called {unknown[0]}: choose from {', '.join((*KINDS, ALL))}")
     if arguments.manager:
-        from quicksand.runtimes.swarm import own  # noqa: PLC0415  keeps `status` quick to start
-
         stack = own.find(arguments.stack, arguments.manager, _print)
     else:
         stack = running(arguments.stack, _print)
@@ -241,8 +241,6 @@ def _rotate(arguments: argparse.Namespace) -> None:
 
 
 def _secrets(arguments: argparse.Namespace) -> None:
-    from quicksand.runtimes.docker import production  # noqa: PLC0415  keeps `status` quick to start
-
     directory = home.expanded(arguments.directory)
     if arguments.production:
         production.check_can_switch(arguments.stack or remembered.name_or_default(), directory)

@@ -4,14 +4,14 @@ import os
 import subprocess
 import sys
 
+lazy from chassis.log_text import as_text
+
 
 def print_as_text(options: list[str]) -> int:
     """Run `logs` with these options, print its lines through `as_text`, and return its exit status.
 
     `logs` runs as a subprocess so that its output can be captured: the runtimes print through `tail` or `kubectl`.
     """
-    from chassis.log_text import as_text  # noqa: PLC0415  `status` shares our caller's module, and starts sooner without
-
     command = [sys.executable, "-P", "-m", "quicksand.ops.lifecycle", "logs", "--format=json", *options]
     env = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}  # pass on the launcher's additions to the path
     with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, encoding="utf-8", errors="replace") as child:  # noqa: S603  our own program

@@ -19,6 +19,8 @@ from quicksand.clients.command import Parser, sentences
 from quicksand.runtimes import select
 from quicksand.runtimes.docker import preflight
 from quicksand.stack import remembered
+lazy from quicksand.runtimes.native import NativeStack  # it needs Linux
+lazy from quicksand.runtimes.native.passwords import generate  # it needs Linux
 
 
 def declared(name: str, runtime: str) -> dict[str, str]:
@@ -72,9 +74,6 @@ def _secrets(runtime: str, name: str) -> Path:
         return select.implementation(runtime)(name).secrets
     if runtime != "native":
         raise StackError(f"a sidecar does not run with RUNTIME={runtime}: use native, compose or kubernetes")
-    from quicksand.runtimes.native import NativeStack  # noqa: PLC0415  it needs Linux
-    from quicksand.runtimes.native.passwords import generate  # noqa: PLC0415  it needs Linux
-
     layout = NativeStack(name).layout
     layout.require_stack_directory()
     generate(layout)

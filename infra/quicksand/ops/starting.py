@@ -14,6 +14,7 @@ from quicksand.ops.upgrade import Upgrades
 from quicksand.runtimes.kubernetes import target
 from quicksand.runtimes.select import PLACES, ForeignError, for_up, implementation, is_on_cluster, running
 from quicksand.stack import Report, Settings, Stack, StackError, partitions, remembered, successors
+lazy from quicksand.contracts import deployed
 
 NO_UPGRADES = Upgrades()
 
@@ -50,8 +51,6 @@ def _start(
     accept: Collection[str] = (),
     upgrades: Upgrades = NO_UPGRADES,
 ) -> Stack:
-    from quicksand.contracts import deployed  # noqa: PLC0415  `status` must not wait for the chassis
-
     if not (name or remembered.is_claimed()):
         _reject_foreign()
     name = name or remembered.name_or_default()

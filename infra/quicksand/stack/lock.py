@@ -79,7 +79,7 @@ def held(stack: Stack, operation: str = "") -> Iterator[None]:
 def _describe(operation: str) -> str:
     try:
         user = getpass.getuser()
-    except (KeyError, OSError):  # a container's user may have no name
+    except KeyError, OSError:  # a container's user may have no name
         user = "?"
     return f"{operation} ({user}@{socket.gethostname()}, pid {os.getpid()}, since {datetime.now(UTC):%F %T} UTC)"
 

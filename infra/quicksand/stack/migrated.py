@@ -35,7 +35,7 @@ def services(execute: Callable[..., str], candidates: Iterable[str], digests: Ma
             if {row.partition("|")[2] for row in rows if row.startswith(f"{name}|")}
             == {*of_chassis, *_files(name), f"contracts|{digests[name]}"}
         )
-    except (StackError, OSError, SyntaxError, ValueError):
+    except StackError, OSError, SyntaxError, ValueError:
         return frozenset()
 
 

@@ -42,7 +42,7 @@ def parse_waiting(text: str) -> Waiting:
     try:
         found = json.loads(text[text.index("{") :])["waiting"]
         return Waiting(found["reason"], found["seconds"])
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return Waiting()
 
 

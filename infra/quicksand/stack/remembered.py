@@ -60,7 +60,7 @@ def _read() -> Starts:
     """Read the record. An unreadable file counts as empty, because command-line options can replace the record."""
     try:
         return {name: (str(runtime), port) for name, (runtime, port) in json.loads(FILE.read_text()).items()}
-    except (OSError, ValueError, TypeError, AttributeError):
+    except OSError, ValueError, TypeError, AttributeError:
         return {}
 
 

@@ -99,7 +99,7 @@ def is_current(directory: Path, deployed: Mapping[str, str]) -> bool:
 
     try:
         return all(matches(path, content) for path, content in deployed.items())
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return False
 
 

@@ -11,7 +11,7 @@ from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import IO, ClassVar, Protocol, TypeVar
+from typing import IO, ClassVar, Protocol
 
 from quicksand.base import addresses, passwords, programs
 from quicksand.base.errors import StackError
@@ -31,7 +31,6 @@ COPY_SECONDS = 3600.0  # timeout for a Postgres node to copy the databases from 
 
 Report = Callable[[str], None]
 Settings = Mapping[str, Mapping[str, str]]  # maps a service to the QS_ variables that all its instances get
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -223,7 +222,7 @@ class Stack(Protocol):
         this.
         """
 
-    def _find(self, component: str, running: Mapping[str, T]) -> T:
+    def _find[T](self, component: str, running: Mapping[str, T]) -> T:
         """Look up a component by name. Raises `StackError` with the valid names."""
         if not running:
             raise StackError(f"'{self.name}' does not run: start it with: quicksand up --stack {self.name}")

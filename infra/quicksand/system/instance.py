@@ -7,7 +7,7 @@ from contextvars import copy_context
 from copy import copy
 from dataclasses import replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from starlette.types import ASGIApp
@@ -38,8 +38,6 @@ from quicksand.system.storage import Storage
 
 HANDLER_SECONDS = 20.0  # real time; replaces the handlers' shorter timeouts, so that host load cannot change a result
 MAX_BATCHES = 100  # the most batches that a job may process in one step
-
-PartT = TypeVar("PartT", bound=Part)
 
 
 class Instance:
@@ -149,7 +147,7 @@ class Instance:
         outcome = await Invocation(performer, attempt, blocking=is_blocking(performer)).run(performer.read(attempt))
         return await outcome.answer if isinstance(outcome, Unanswered) else outcome
 
-    def _all(self, kind: type[PartT]) -> Iterator[PartT]:
+    def _all[PartT: Part](self, kind: type[PartT]) -> Iterator[PartT]:
         return (part for part in self._parts if isinstance(part, kind))
 
 

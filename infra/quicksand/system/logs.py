@@ -30,7 +30,7 @@ class Warnings:
         example = ", ".join(f"{name}={value}" for name, value in fields.items() if name != "event")
         self.include(Warnings({f"{service} has logged: {fields.get('event')}": [example]}))
 
-    def include(self, other: "Warnings") -> None:
+    def include(self, other: Warnings) -> None:
         for message, examples in other.examples.items():
             if message in self.examples or len(self.examples) <= MAX_MESSAGES:
                 self.examples[message] = [*dict.fromkeys([*self.examples.get(message, ()), *examples])][:MAX_EXAMPLES]

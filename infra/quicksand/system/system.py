@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import asyncpg
 from pydantic_core import to_jsonable_python
@@ -24,8 +24,6 @@ from quicksand.system.host import Host
 from quicksand.system.journal import condensed
 from quicksand.system.requests import Request
 from quicksand.system.world import World
-
-T = TypeVar("T")
 
 
 class System:
@@ -63,7 +61,7 @@ class System:
         *,
         claims: Mapping[str, object] | None = None,
         headers: Mapping[str, str | None] | None = None,
-    ) -> "User":
+    ) -> User:
         """Return a `User` whose bearer token has this name, scope and further claims.
 
         The default scope of "admin" is `admin`. Each request has the `headers`; the value `None` removes a header, such
@@ -128,12 +126,12 @@ class System:
         finally:
             self.world.paused.remove(service)
 
-    def use(self, fake: T) -> T:
+    def use[T](self, fake: T) -> T:
         """Install and return a fake: an instance of a client's subclass. Raises `StackError` if it fits no client."""
         self.world.host.fakes.add(fake)
         return fake
 
-    def fake(self, kind: type[T]) -> T:
+    def fake[T](self, kind: type[T]) -> T:
         """Return the installed fake of this class. Raises `StackError` if there is none."""
         found: T | None = self.world.host.fakes.find(kind)
         if found is None:

@@ -94,7 +94,7 @@ class Management:
         except (OSError, ValueError, http.client.HTTPException) as error:
             raise ManagementError(f"it does not respond ({getattr(error, 'reason', error)})") from None
 
-    def wait(self, problem: Callable[["Management"], str], seconds: float) -> None:
+    def wait(self, problem: Callable[[Management], str], seconds: float) -> None:
         """Poll until `problem` returns "". Prints the first problem, and raises `SystemExit` after `seconds`."""
         deadline = time.monotonic() + seconds
         reported = False

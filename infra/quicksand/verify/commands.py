@@ -165,7 +165,7 @@ def _compare(attempts: Sequence[Command], stored: Responses, snapshot: Snapshot,
 def _id(body: bytes | None) -> str | None:
     try:
         found = json.loads(body or b"")["id"]
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         return None
     return None if found is None else str(found)
 

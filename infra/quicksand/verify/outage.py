@@ -31,7 +31,7 @@ async def reason(edge: str, method: str, path: str, request: str) -> str:
     """
     try:
         status = await _status(method, edge + path)
-    except (aiohttp.ClientError, TimeoutError):
+    except aiohttp.ClientError, TimeoutError:
         return f"nothing responds at {edge}"
     return f"the edge responds {status} to {request}" if status >= 500 else ""
 

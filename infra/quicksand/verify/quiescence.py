@@ -148,7 +148,7 @@ async def wait(sampling: Callable[[], Awaitable[Sample]], seconds: float | None)
             since = time.monotonic()
         if sample.progress != before.progress:
             progressed_at = since
-        if seconds is None and (sizes := [*map(min, smallest, _sizes(sample))]) != smallest:
+        if seconds is None and (sizes := [*map(min, smallest, _sizes(sample), strict=False)]) != smallest:
             smallest, counted_from = sizes, since
     return sample, _result(sample, time.monotonic() - started, reached=True)
 

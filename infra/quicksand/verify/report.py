@@ -4,13 +4,12 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 NAMES_SHOWN = 10
 INDENT = " " * 9
 UUIDS = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 
-T = TypeVar("T")
 Status = Literal["violated", "unchecked", "warning", "partial", "ok"]
 MARKS: dict[Status, str] = {"violated": "RED", "unchecked": "--", "warning": "!!", "partial": "part", "ok": "ok"}
 
@@ -64,14 +63,14 @@ class Result:
         for message, name in sorted(set(found)):
             self.findings[message].append(name)
 
-    def judge(self, each: Iterable[T], faults: Callable[[T], Iterable[str]], shown: Callable[[T], str]) -> None:
+    def judge[T](self, each: Iterable[T], faults: Callable[[T], Iterable[str]], shown: Callable[[T], str]) -> None:
         """Check the items in `each`.
 
         `faults(item)` yields a message per violation, and `shown(item)` names the item.
         """
         self.blame_each((message, shown(one)) for one in each for message in faults(one))
 
-    def include(self, part: "Result") -> None:
+    def include(self, part: Result) -> None:
         """Add the counts and findings of a partial result. Call `settle` after the last partial result."""
         for what, count in part.counts.items():
             self.counts[what] = self.counts.get(what, 0) + count

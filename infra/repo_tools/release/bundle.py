@@ -50,7 +50,7 @@ def released(document: Document, image: Callable[[str], str]) -> Document:
     """Rewrite the Compose document so that its images are pulled instead of built, and drop unused secrets."""
     pulled = {name: one for name, one in document["services"].items() if name != RISKS_CHECK}
     images = {named: image(named) for named in {one["image"] for one in pulled.values()}}
-    services = {
+    services: dict[str, Any] = {
         name: {key: value for key, value in one.items() if key not in {"build", "pull_policy"}}
         | {"image": images[one["image"]]}
         for name, one in pulled.items()

@@ -45,7 +45,7 @@ class Suite(BaseModel, extra="forbid", frozen=True):
     lengths: dict[Literal["short", "medium"], dict[str, Any]] = {}
     default: Length = "full"  # what make runs without LENGTH=
 
-    def by_length(self) -> dict[Length, "Suite"]:
+    def by_length(self) -> dict[Length, Suite]:
         """Return the suite at each of its lengths, the shortest first."""
         common = self.model_dump(exclude={"tier", "budget_minutes", "estimate", "on_tag", "lengths", "default"})
         shorter: dict[Length, Suite] = {name: Suite(**common | keys) for name, keys in self.lengths.items()}

@@ -47,7 +47,7 @@ class Load:
     cpu: dict[str, float]
 
     @classmethod
-    def of(cls, turns: "Sequence[Load]") -> "Load":
+    def of(cls, turns: Sequence[Load]) -> Load:
         """Add up several loads."""
         used = {name: sum(turn.cpu[name] for turn in turns) for name in turns[0].cpu}
         seconds = (sum(turn.to_last_mail for turn in turns), sum(turn.to_idle for turn in turns))

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
-from typing import TypeVar
 from uuid import UUID
 
 from quicksand.clients.history import Fault, Line, stream, unknown
@@ -14,7 +13,6 @@ from shop.history.lines import OK, Placed, ProductPut
 
 __all__ = ["Price", "Record", "Shelf", "read", "stream"]
 
-LineT = TypeVar("LineT")
 Price = tuple[int, str]  # cents and currency
 
 
@@ -35,7 +33,7 @@ class Record:
     def __iter__(self) -> Iterator[Line]:
         return iter(self.lines)
 
-    def _of(self, kind: type[LineT]) -> list[LineT]:
+    def _of[LineT](self, kind: type[LineT]) -> list[LineT]:
         return [line for line in self.lines if isinstance(line, kind)]
 
     @cached_property
@@ -51,7 +49,7 @@ class Record:
         return found | {id_: replace(placed, sent=sent) for id_, placed, sent in retried}
 
     @cached_property
-    def shelf(self) -> "Shelf":
+    def shelf(self) -> Shelf:
         return Shelf(self.products_put)
 
     def disturbed(self, at: float) -> bool:

@@ -73,7 +73,7 @@ def _order(exchange: Exchange) -> dict[str, Any]:
     try:
         items = {line["sku"]: line["quantity"] for line in exchange.body["items"]}
         card = {"email": exchange.body["email"], "payment_token": exchange.body["payment_token"]}
-    except (TypeError, KeyError):
+    except TypeError, KeyError:
         return {}
     return {"key": exchange.key, "items": items, **card}
 

@@ -37,7 +37,7 @@ class Placed(Request):
     replayed: bool = False
 
     @model_validator(mode="after")
-    def check(self) -> "Placed":
+    def check(self) -> Placed:
         if self.accepted and self.order_id is None:
             raise ValueError(f"order_id is missing after status {ACCEPTED}")
         return self
@@ -141,7 +141,7 @@ class Overview(Request):
     payments: tuple[PaymentShown, ...] = ()
     notifications: tuple[NotificationShown, ...] = ()
 
-    def by_order(self) -> "list[tuple[UUID, Overview]]":
+    def by_order(self) -> list[tuple[UUID, Overview]]:
         """Split the line into one line per order."""
         if self.order_id:
             return [(self.order_id, self)]

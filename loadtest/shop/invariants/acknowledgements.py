@@ -80,7 +80,7 @@ def _is_stray(key: Key) -> bool:
     """Whether the key's stored response is unreadable, or names another order."""
     try:
         return UUID(json.loads(key.answer)["id"]) != key.order_id
-    except (ValueError, TypeError, KeyError, AttributeError):
+    except ValueError, TypeError, KeyError, AttributeError:
         return True
 
 

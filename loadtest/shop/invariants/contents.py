@@ -47,7 +47,7 @@ def _decoded(part: Message) -> str:
     content = payload if isinstance(payload, bytes) else b""
     try:
         return content.decode(part.get_content_charset("utf-8"), "replace").encode(errors="replace").decode()
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return content.decode(errors="replace")
 
 

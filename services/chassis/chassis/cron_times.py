@@ -26,7 +26,7 @@ class Schedule:
         self._expression = NICKNAMES.get(expression.strip()) or " ".join(expression.split())
         try:
             self.zone = ZoneInfo(timezone)
-        except (ZoneInfoNotFoundError, ValueError, OSError):
+        except ZoneInfoNotFoundError, ValueError, OSError:
             raise ValueError(f"'{timezone}' is not a time zone: use an IANA name, such as Europe/Berlin") from None
         try:
             self.after(datetime.now(UTC))

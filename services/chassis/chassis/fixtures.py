@@ -42,7 +42,7 @@ def database_address() -> str:
 
 
 @pytest.fixture(scope="session")
-def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]":
+def database_of(database_address: str) -> Callable[[str], Awaitable[Database]]:
     """An async function that creates a `Database` with the named service's migrations. The caller must close it.
 
     The database is named `test_<service>`. An existing database of that name is dropped, even if the fixture `database`
@@ -64,8 +64,8 @@ def database_of(database_address: str) -> "Callable[[str], Awaitable[Database]]"
 
 @pytest.fixture(scope="module")
 async def database(
-    request: pytest.FixtureRequest, database_of: "Callable[[str], Awaitable[Database]]"
-) -> "AsyncIterator[Database]":
+    request: pytest.FixtureRequest, database_of: Callable[[str], Awaitable[Database]]
+) -> AsyncIterator[Database]:
     """A newly migrated `Database` for the service whose `tests` folder contains the test file.
 
     The tests of one file share the database, so they see each other's commits. Use this fixture for code that opens its
@@ -86,7 +86,7 @@ async def database(
 
 
 @pytest.fixture(scope="module")
-async def owner_database(database: "Database") -> "AsyncIterator[Database]":
+async def owner_database(database: Database) -> AsyncIterator[Database]:
     """The same database as the fixture `database`, but connected as the tables' owner, for privileged setup.
 
     The owner can truncate and alter tables, and is exempt from row-level security unless a table forces it. This
@@ -108,7 +108,7 @@ async def owner_database(database: "Database") -> "AsyncIterator[Database]":
 
 
 @asynccontextmanager
-async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
+async def _rolled_back(database: Database) -> AsyncIterator[Transaction]:
     from chassis.testing.transactions import UndoCommits, without_commits  # noqa: PLC0415  as above
 
     # With `test_with_roles`, even a test's commits are undone. Without that setting, commits are real, so that the
@@ -122,7 +122,7 @@ async def _rolled_back(database: "Database") -> "AsyncIterator[Transaction]":
 
 
 @pytest.fixture
-async def transaction(database: "Database") -> "AsyncIterator[Transaction]":
+async def transaction(database: Database) -> AsyncIterator[Transaction]:
     """A `Transaction` on the fixture `database`. It is rolled back after the test.
 
     With `test_with_roles = true` in `service.toml`, even the commits of the test or of a factory are rolled back, and

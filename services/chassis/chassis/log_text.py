@@ -17,7 +17,7 @@ def as_text(line: str) -> str:
     try:
         fields = json.loads(brace + rest)
         time, level, service, event = (fields.pop(name) for name in HEAD)
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return line
     exception = fields.pop("exception", None)
     values = "".join(f" {name}={_value(value)}" for name, value in fields.items())

@@ -5,7 +5,7 @@ import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from datetime import UTC, date, datetime, timedelta
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 from unittest.mock import patch
 from uuid import UUID
 
@@ -33,8 +33,7 @@ from chassis.schema.maintenance import Maintenance
 from chassis.schema.tables import PARTITIONS
 from chassis.service.settings import ServiceSettings
 
-T = TypeVar("T")
-Sql: TypeAlias = "asyncpg.Connection[Any]"  # what the fixture `sql` is
+type Sql = asyncpg.Connection[Any]  # what the fixture `sql` is
 Node = tuple[str, int]  # a host and its port
 SettingsOf = Callable[..., "AllSettings"]  # what the fixture `settings` is
 PATIENCE_SECONDS = 45.0  # generous: the machine may be busy with other things
@@ -72,7 +71,7 @@ class AllSettings(ServiceSettings):
     effect: EffectSettings = EffectSettings()
 
     @classmethod
-    def flat(cls, values: dict[str, Any]) -> "AllSettings":
+    def flat(cls, values: dict[str, Any]) -> AllSettings:
         """From names as the environment has them: `redis_host` is `redis.host`."""
         nested: dict[str, Any] = {}
         for name, value in values.items():
@@ -100,7 +99,7 @@ def replica_of(reads: Reads) -> ReplicaReads:
     return part
 
 
-def joined(settings: AllSettings, database: Database, *parts: Part, contract: "Contract | None" = None) -> Shared:
+def joined(settings: AllSettings, database: Database, *parts: Part, contract: Contract | None = None) -> Shared:
     """What a service gives its parts, and these parts, joined; nothing is opened or run."""
     shared, maintenance = Shared(), Maintenance()
     shared.put(settings, BaseProcessSettings)
@@ -238,7 +237,7 @@ async def make_days(sql: Sql, first: date, count: int) -> None:
             await sql.execute("SELECT make_day($1, $2)", parent, first + timedelta(n))
 
 
-async def eventually(condition: Callable[[], Awaitable[T | None]], seconds: float = PATIENCE_SECONDS) -> T:
+async def eventually[T](condition: Callable[[], Awaitable[T | None]], seconds: float = PATIENCE_SECONDS) -> T:
     """What the condition gives once it gives something true; fails where it does not in time."""
     deadline = time.monotonic() + seconds
     while not (found := await condition()):

@@ -78,7 +78,7 @@ class Found(BaseModel):
 class Plans:
     """What the test has planned for the attempts of a command, and what they have seen."""
 
-    def __init__(self, acts: "list[Act]") -> None:
+    def __init__(self, acts: list[Act]) -> None:
         self.acts = acts
         self.seen: list[str] = []
 
@@ -251,11 +251,11 @@ class Shop:
         for each in (database, reads_of(database), self.plans):
             self.shared.put(each)
 
-    async def make(self, key: str = "key", word: str = "hello", path: str = "/things", **headers: str) -> "Answer":
+    async def make(self, key: str = "key", word: str = "hello", path: str = "/things", **headers: str) -> Answer:
         """`POST /things`, or another path of a keyed command."""
         return await self.ask("POST", path, json={"word": word}, headers={"Idempotency-Key": key, **headers})
 
-    async def ask(self, method: str, path: str, *, headers: dict[str, str] | None = None, **options: Any) -> "Answer":
+    async def ask(self, method: str, path: str, *, headers: dict[str, str] | None = None, **options: Any) -> Answer:
         """Any request, from the customer unless the headers say otherwise."""
         sent = {**self.tokens.header(CUSTOMER), **(headers or {})}
         async with self.http.request(method, path, headers=sent, **options) as response:

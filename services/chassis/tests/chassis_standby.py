@@ -53,7 +53,7 @@ class Nodes:
         await configure(self.standby, "primary_conninfo", "")
         await once_true(self.primary, "SELECT count(*) = 0 FROM pg_stat_replication")
 
-    async def waiting(self, task: "asyncio.Future[Any]") -> int:
+    async def waiting(self, task: asyncio.Future[Any]) -> int:
         """The backend that waits for the standby. Fails if the task ends instead."""
 
         async def found() -> Any:

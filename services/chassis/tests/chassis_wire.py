@@ -25,7 +25,7 @@ class Wire:
         self.taken = self.refused = self.lost = self.ended = 0  # connections, connections, answers, and connections
         self._forgotten = self._held = 0  # connections, of those taken
 
-    async def __aenter__(self) -> "Wire":
+    async def __aenter__(self) -> Wire:
         self._server = await self._listen(self._connected)
         return self
 

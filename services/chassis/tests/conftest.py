@@ -248,7 +248,7 @@ async def on_the_replica(stack: NativeStack, settings: SettingsOf) -> None:
     async def there() -> bool:
         try:
             await (await replica.connect()).close()
-        except (NoNodeError, AccessDeniedError):
+        except NoNodeError, AccessDeniedError:
             return False
         return True
 

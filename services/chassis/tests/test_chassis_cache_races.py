@@ -7,7 +7,7 @@ every interleaving of "read", "committed", "announced" and "kept" comes up.
 import asyncio
 import random
 from collections.abc import AsyncIterator, Awaitable, Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 from chassis_kit import SettingsOf
@@ -21,7 +21,6 @@ from chassis.data.ids import uuid7
 from chassis.data.reading import Reading, ServedBy
 from quicksand.runtimes.native import NativeStack
 
-T = TypeVar("T")
 ROUNDS = 10_000
 AT_ONCE = 32
 TIMELINE = 1
@@ -54,7 +53,7 @@ def _at(version: int) -> Position:
 class Direct(Redis):
     """Asked without its guard, which has tests of its own: that is a third of the time."""
 
-    async def call(self, question: Callable[[Any], Awaitable[T]]) -> T:
+    async def call[T](self, question: Callable[[Any], Awaitable[T]]) -> T:
         return await question(self._client)
 
 

@@ -23,7 +23,7 @@ OUTBOX = (
 @pytest.fixture(scope="module")
 async def connect(
     stack: NativeStack, socket: Path, database_name: str, new_database: Callable[[str], str]
-) -> Callable[[], "asyncio.Future[Sql]"]:
+) -> Callable[[], asyncio.Future[Sql]]:
     """Connects to a database of these tests' own."""
     name = await asyncio.to_thread(new_database, "days")
     port = stack.ports["postgres-primary"]
@@ -31,7 +31,7 @@ async def connect(
 
 
 @pytest.fixture
-async def days(connect: Callable[[], "asyncio.Future[Sql]"]) -> AsyncIterator[Sql]:
+async def days(connect: Callable[[], asyncio.Future[Sql]]) -> AsyncIterator[Sql]:
     """A transaction in it that is rolled back."""
     connection = await connect()
     transaction = connection.transaction()
@@ -86,7 +86,7 @@ async def test_making_days_again_changes_nothing(days: Sql) -> None:
     assert len(before) == 4
 
 
-async def test_two_instances_may_make_and_drop_a_day_at_once(connect: Callable[[], "asyncio.Future[Sql]"]) -> None:
+async def test_two_instances_may_make_and_drop_a_day_at_once(connect: Callable[[], asyncio.Future[Sql]]) -> None:
     connections = [await connect() for _ in range(3)]
     day = date(2032, 1, 1)
     made = await asyncio.gather(*(each.fetchval("SELECT make_day('inbox', $1)", day) for each in connections))

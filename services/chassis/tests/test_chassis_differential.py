@@ -151,7 +151,7 @@ async def alone(engine, program, emitted, *, needs_row):
             if needs_row and not (_kept := await api.locked(api.models.Flat, program.subject)):
                 return None
             log = await program.run(api)
-    except (RejectedError, IntegrityError):
+    except RejectedError, IntegrityError:
         return "failed"
     emitted += api.events
     return log

@@ -113,7 +113,7 @@ def sync_resource():
 async def translating():
     try:
         yield
-    except (UnicornError, ConnectionError):
+    except UnicornError, ConnectionError:
         raise HTTPException(400, "translated") from None
 
 

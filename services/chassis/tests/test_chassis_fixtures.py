@@ -15,7 +15,7 @@ TESTS = Path(__file__).parents[2] / "notification/tests/test_notification_transi
 PLUGINS = ("-p", "pytest_asyncio.plugin", "-p", "pytest_timeout", "-p", "chassis.fixtures")
 
 
-def run(**given: str) -> "subprocess.CompletedProcess[str]":
+def run(**given: str) -> subprocess.CompletedProcess[str]:
     """The tests of the notification service, without this repository's own fixtures: no other server can be used."""
     environment = {name: value for name, value in os.environ.items() if name != "TEST_DATABASE_URL"}
     return subprocess.run(

@@ -236,7 +236,7 @@ class SweepLoop(asyncio.SelectorEventLoop):
     def time(self) -> float:
         return super().time() + self.skipped_seconds
 
-    def create_task(self, coro: Any, **options: Any) -> "asyncio.Task[Any]":
+    def create_task(self, coro: Any, **options: Any) -> asyncio.Task[Any]:
         name = getattr(coro, "__qualname__", "")
         if self.at_await is None or name.startswith(("Wire.", "BaseSelectorEventLoop.")):
             return super().create_task(coro, **options)

@@ -73,7 +73,7 @@ class Vehicle(AsyncAttrs, Aggregate):
     wheel_keys = association_proxy("wheels", "key", creator=lambda key: Wheel(key=key))
     drivers: Mapped[list[Driver]] = relationship(secondary=DRIVES, lazy="joined")
     tower_id: Mapped[UUID | None] = mapped_column(sa.ForeignKey("orm_vehicles.id"))
-    towed: orm.WriteOnlyMapped["Vehicle"] = relationship(passive_deletes=True)
+    towed: orm.WriteOnlyMapped[Vehicle] = relationship(passive_deletes=True)
 
     @hybrid_property
     def is_large(self):

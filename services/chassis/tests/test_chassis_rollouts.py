@@ -274,6 +274,6 @@ async def test_an_effect_with_a_new_field_waits(lone, lone_sql):
 def test_the_paths_of_a_schema_include_aliases_and_end_in_a_recursive_model():
     class Part(BaseModel):
         size: int = Field(validation_alias=AliasChoices("length"))
-        parts: dict[str, "Part | None"]
+        parts: dict[str, Part | None]
 
     assert paths(expected(event(parts=list[Part]))) == {"word", "parts", "parts.size", "parts.length", "parts.parts"}

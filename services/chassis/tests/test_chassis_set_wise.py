@@ -58,7 +58,9 @@ async def test_timestamps_are_written_set_wise_and_only_for_changed_rows(lone, l
     async with lone.transaction("test") as transaction:
         rows = [transaction.create(lease()) for _ in range(3)]
     with round_trips() as statements:
-        await Processor(consumer, lone).process([*map(envelope, (row.id for row in rows), ("a", "", "c"))])
+        await Processor(consumer, lone).process(
+            [*map(envelope, (row.id for row in rows), ("a", "", "c"), strict=False)]
+        )
     assert len(statements) == 3
     compare = "SELECT created_at = $2, updated_at > $3, touched_at > $4 FROM set_wise_leases WHERE id = $1"
     found = [await lone_sql.fetchrow(compare, row.id, row.created_at, row.updated_at, row.touched_at) for row in rows]

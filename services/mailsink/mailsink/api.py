@@ -148,7 +148,7 @@ class Api:
         after, since = _int_parameter(request, "after", 0, MAX_NUMBER), request.query_params.get("since")
         try:
             after = after or (self._mailbox.last_before(table, MOMENT.validate_python(since)) if since else 0)
-        except (ValidationError, OverflowError):
+        except ValidationError, OverflowError:
             raise BadRequest("since must be a time with its zone, such as 2030-01-31T12:00:00Z") from None
         return after, _int_parameter(request, "limit", DEFAULT_PAGE, MAX_PAGE)
 
@@ -229,7 +229,7 @@ def _row_number(identifier: object) -> int:
 def _parse_ids(body: bytes) -> list[object]:
     try:
         ids = json.loads(body)["IDs"]
-    except (ValueError, KeyError, TypeError, RecursionError):
+    except ValueError, KeyError, TypeError, RecursionError:
         raise BadRequest('the body must be {"IDs": [...]} or empty') from None
     if not isinstance(ids, list):
         raise BadRequest("IDs must be a list")

@@ -84,7 +84,7 @@ def _decode_words(value: object) -> str:
         return safe_text(value)
     try:
         return safe_text(make_header(decode_header(str(value))))
-    except (MessageError, LookupError, ValueError):
+    except MessageError, LookupError, ValueError:
         return safe_text(value)
 
 
@@ -93,7 +93,7 @@ def _decoded(part: Message) -> str:
     content = payload if isinstance(payload, bytes) else b""
     try:
         return safe_text(content.decode(str(part.get_param("charset", "utf-8")), "replace"))
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return content.decode("utf-8", "replace")
 
 
@@ -112,7 +112,7 @@ def _date(message: Message) -> str | None:
     try:
         date = parsedate_to_datetime(str(message["Date"]))
         return (date if date.tzinfo else date.replace(tzinfo=UTC)).astimezone(UTC).isoformat()
-    except (ValueError, TypeError, IndexError, OverflowError):
+    except ValueError, TypeError, IndexError, OverflowError:
         return None
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass
 from pathlib import Path
-from typing import Any, Generic, Literal, TypeVar
+from typing import Any, Literal
 from uuid import UUID
 
 from pydantic import create_model
@@ -13,12 +13,11 @@ from chassis.messaging import Event
 from quicksand_email.inputs import MailRequested
 from quicksand_email.message import Attach
 
-EventT = TypeVar("EventT", bound=Event)
 BUILT_IN_VARIABLES = frozenset({"email", "money", "subject", "self"})  # the engine or Jinja sets them
 
 
 @dataclass
-class Kind(Generic[EventT]):
+class Kind[EventT: Event]:
     """A kind of email. Its text is `mails/NAME.txt`, and each `event` requests it through `to_request`.
 
     `to_request` returns `None` if that event needs no email. Several kinds may have the same event. A kind without an
@@ -91,7 +90,8 @@ class Catalog:
         self.effect = create_model("SendMail", __base__=SendMail, __cls_kwargs__={"kind": SendMail.kind}, **fields)
 
     def effect_of(self, wanted: MailRequested, kind: str, subject: UUID) -> SendMail:
-        fields = wanted.model_dump(exclude={"customer", "key", "sender", "template"}) | {self.subject_field: subject}
+        fields = wanted.model_dump(exclude={"customer", "key", "sender", "template"})
+        fields[self.subject_field] = subject
         return self.effect(
             template=wanted.template or kind, mail_from=wanted.sender, ordering_key=wanted.email.lower(), **fields
         )

@@ -105,7 +105,7 @@ class Order(StateMachine):
         partition: int,
         expected: tuple[int, str] | None = None,
         max_unpaid_units: int = 0,
-    ) -> "Order":
+    ) -> Order:
         """Create an order at the current prices, and reserve its stock.
 
         `expected` is the total and currency that the customer has agreed to. `max_unpaid_units` is the customer's

@@ -43,7 +43,7 @@ class Quotas:
         self._unpaid: Counter[str] = Counter()
 
     @classmethod
-    async def lock(cls, transaction: Transaction, commands: Sequence[Changes]) -> "Quotas":
+    async def lock(cls, transaction: Transaction, commands: Sequence[Changes]) -> Quotas:
         """Lock these commands' customers until the commit, and count their unpaid units."""
         new = {claim.order_id: claim.customer for command in commands for claim in command.state(Claims)}
         if not new:

@@ -73,7 +73,7 @@ class OrderAccepted(BaseModel):
     expires_at: datetime
 
     @classmethod
-    def of(cls, order: Order) -> "OrderAccepted":
+    def of(cls, order: Order) -> OrderAccepted:
         return cls.model_validate(order, from_attributes=True)
 
 

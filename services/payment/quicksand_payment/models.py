@@ -286,11 +286,11 @@ class Debt(Base):
     def named(cls, payment_id: UUID, name: str) -> Self:
         return cls(id=uuid5(uuid5(payment_id, ""), name), payment_id=payment_id, name=name)
 
-    def stated(self, how: How, refund: str | None = None) -> "Debt":
+    def stated(self, how: How, refund: str | None = None) -> Debt:
         """Return a copy with this statement."""
         return Debt(id=self.id, payment_id=self.payment_id, name=self.name, how=how, refund=refund)
 
-    def outranks(self, other: "Debt | None") -> bool:
+    def outranks(self, other: Debt | None) -> bool:
         """Whether this has a statement, and the other has none or a weaker one."""
         return bool(self.note and not (other and other.note and other.note.rank >= self.note.rank))
 

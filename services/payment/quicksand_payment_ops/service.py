@@ -13,7 +13,7 @@ def name() -> str:
     return user_of("quicksand_payment").name
 
 
-def configured() -> "Payments":
+def configured() -> Payments:
     """Import the service's configuration. The control room lacks that code, and so must not need this."""
     payments: Payments = import_module(f"{name()}.handlers").payments
     return payments

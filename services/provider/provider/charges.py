@@ -198,7 +198,7 @@ class Charge:
             shown["disputes"] = [dispute | {"allows_refund": allows_refund}]
         return shown
 
-    def _other_refunds(self, own: "Charge") -> dict[str, int]:
+    def _other_refunds(self, own: Charge) -> dict[str, int]:
         """The sums of a person's refunds and of the full one. `own` has only the merchant's partial refunds."""
         succeeded, pending = (self.parts_cents(each) - own.parts_cents(each) for each in ("succeeded", "pending"))
         rest_cents = self.amount_cents - self.parts_cents("succeeded", "pending")

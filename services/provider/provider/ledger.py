@@ -13,7 +13,7 @@ from dataclasses import asdict, dataclass, field, fields
 from datetime import UTC, date, datetime
 from operator import attrgetter
 from secrets import token_hex
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from provider.charges import BY_HAND, Charge, Outcome, Part, Status, Step
 from provider.problems import Problem
@@ -66,7 +66,6 @@ LOG = "INSERT INTO requests VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
 PAGE_OF_DAY = "SELECT * FROM ledger WHERE substr(at, 1, 10) = ? AND n > ? ORDER BY n LIMIT ?"
 LAST = "SELECT coalesce(max(n), 0) FROM requests"
 AS_ROW = attrgetter(*COLUMNS)
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,7 +187,7 @@ class Ledger(Store):
         start = after if after >= 0 else self.reader.execute(LAST).fetchone()[0] + after
         return self.numbered("requests", start, limit)
 
-    async def _commit(self, change: Callable[[sqlite3.Connection], T | Problem]) -> T:
+    async def _commit[T](self, change: Callable[[sqlite3.Connection], T | Problem]) -> T:
         """Commit `change`, which must return a `Problem` instead of raising it, or the whole batch would roll back."""
         try:
             result = await self.write(change)

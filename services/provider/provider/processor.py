@@ -91,7 +91,7 @@ async def _run(due: float, job: Callable[[], Awaitable[object]]) -> None:
     while True:
         try:
             await job()
-        except (Problem, StoreError):
+        except Problem, StoreError:
             await asyncio.sleep(RETRY_SECONDS)
         else:
             return

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime
 from hashlib import blake2b
 from secrets import token_hex
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal
 from urllib.parse import parse_qsl
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
@@ -20,7 +20,6 @@ AMOUNT_LIMIT_CENTS = 10**12
 KEY = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]{0,127}")
 
 Timestamp = Annotated[AwareDatetime, Field(ge=datetime(1970, 1, 1, tzinfo=UTC), le=datetime(9999, 1, 1, tzinfo=UTC))]
-Model = TypeVar("Model", bound=BaseModel)
 
 
 class ChargeRequest(BaseModel):
@@ -129,7 +128,7 @@ def validate_key(text: str | None, field: str) -> str:
     return text
 
 
-async def read_json(request: Request, model: type[Model], *, optional: bool = False) -> Model:
+async def read_json[Model: BaseModel](request: Request, model: type[Model], *, optional: bool = False) -> Model:
     """Parse the JSON body. With `optional`, an empty body gives the model's defaults."""
     body = await _body(request)
     if optional and body.strip() in (b"", b"null", b"{}"):
@@ -141,7 +140,7 @@ async def read_json(request: Request, model: type[Model], *, optional: bool = Fa
     return _validate(model, body)
 
 
-def read_query(request: Request, model: type[Model]) -> Model:
+def read_query[Model: BaseModel](request: Request, model: type[Model]) -> Model:
     """Parse the query parameters. An empty parameter counts as absent."""
     return _from_pairs(model, request.query_params.multi_items())
 
@@ -150,7 +149,7 @@ def is_form(request: Request) -> bool:
     return _media_type(request) == "application/x-www-form-urlencoded"
 
 
-async def read_form(request: Request, model: type[Model]) -> Model:
+async def read_form[Model: BaseModel](request: Request, model: type[Model]) -> Model:
     """Parse the form's fields. An empty field counts as absent."""
     return _from_pairs(model, parse_qsl((await _body(request)).decode(errors="replace")))
 
@@ -159,7 +158,7 @@ def _media_type(request: Request) -> str:
     return request.headers.get("content-type", "").partition(";")[0].strip().lower()
 
 
-def _from_pairs(model: type[Model], pairs: Iterable[tuple[str, str]]) -> Model:
+def _from_pairs[Model: BaseModel](model: type[Model], pairs: Iterable[tuple[str, str]]) -> Model:
     given: dict[str, Any] = {}
     for name, value in pairs:
         if value and given.setdefault(name, value) != value:
@@ -179,7 +178,7 @@ async def _body(request: Request) -> bytes:
     return bytes(parts)
 
 
-def _validate(model: type[Model], given: bytes | dict[str, Any]) -> Model:
+def _validate[Model: BaseModel](model: type[Model], given: bytes | dict[str, Any]) -> Model:
     try:
         return model.model_validate_json(given) if isinstance(given, bytes) else model.model_validate(given)
     except ValidationError as error:

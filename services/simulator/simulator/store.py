@@ -10,7 +10,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 from chassis.telemetry import get_logger
 
@@ -19,7 +19,6 @@ COLUMNS = """
     SELECT tables.name, columns.name, columns.type
     FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns WHERE tables.type = 'table'
 """
-T = TypeVar("T")
 
 
 class StoreError(Exception):
@@ -46,7 +45,7 @@ class Store:
         self._waiting: list[tuple[Callable[[sqlite3.Connection], Any], asyncio.Future[Any]]] = []
         self._committing: asyncio.Task[None] | None = None
 
-    def write(self, change: Callable[[sqlite3.Connection], T]) -> "asyncio.Future[T]":
+    def write[T](self, change: Callable[[sqlite3.Connection], T]) -> asyncio.Future[T]:
         """Enqueue a change. The future gives the change's result after the commit, or raises `StoreError`.
 
         Cancelling the future does not cancel the change.

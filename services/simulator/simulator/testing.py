@@ -72,7 +72,7 @@ class Running:
         try:
             with urllib.request.urlopen(self._health, timeout=1):  # noqa: S310  our own address
                 return True
-        except (urllib.error.URLError, OSError):
+        except urllib.error.URLError, OSError:
             return False
 
 

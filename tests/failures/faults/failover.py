@@ -46,7 +46,7 @@ async def rebuild(stack: NativeStack) -> None:
     await primary.close()
 
 
-async def _superuser(stack: NativeStack) -> "asyncpg.Connection[asyncpg.Record]":
+async def _superuser(stack: NativeStack) -> asyncpg.Connection[asyncpg.Record]:
     """On the node that was the standby."""
     socket = str(stack.layout.postgres_socket(postgres.REPLICA))
     return await asyncpg.connect(host=socket, port=stack.ports[postgres.REPLICA], user="postgres", database="postgres")

@@ -1,13 +1,10 @@
 """How long the fault suite's tests are: short, unless FAULTS_LENGTH=full."""
 
 import os
-from typing import TypeVar
-
-T = TypeVar("T")
 
 FULL = os.environ.get("FAULTS_LENGTH") == "full"
 
 
-def length(full: T, short: T) -> T:
+def length[T](full: T, short: T) -> T:
     """The one or the other. Both prove the same; the full length gives what is rare more time to happen."""
     return full if FULL else short

@@ -159,6 +159,6 @@ class Load:
                 async with asyncio.timeout(TIMEOUT_SECONDS):
                     if (await self._shop.ask(method, path, customer=customer)).status == 200:
                         return
-            except (aiohttp.ClientError, OSError):
+            except aiohttp.ClientError, OSError:
                 pass
             await asyncio.sleep(PAUSE_SECONDS)

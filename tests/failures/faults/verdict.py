@@ -21,7 +21,7 @@ class Verdict:
     invariants: list[dict[str, Any]]
 
     @classmethod
-    def of(cls, document: dict[str, Any]) -> "Verdict":
+    def of(cls, document: dict[str, Any]) -> Verdict:
         """From the report's JSON."""
         findings = {
             row["number"]: {finding["words"]: list(finding["names"]) for finding in row["findings"]}

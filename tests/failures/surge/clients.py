@@ -12,7 +12,7 @@ from collections import deque
 from collections.abc import Coroutine, Sequence
 from dataclasses import dataclass, replace
 from statistics import median
-from typing import Any, TypeVar
+from typing import Any
 from uuid import uuid4
 
 import uvloop
@@ -30,14 +30,12 @@ TICK_SECONDS = 0.02  # they come in bunches: to be woken costs more than to ask
 ANSWER_SECONDS = 60  # for the last answers: longer than the edge waits for any
 KEY = "key-of-this-order"  # where a template has the key's place
 
-ConnectionT = TypeVar("ConnectionT", bound=Connection)
-
 
 @dataclass(frozen=True)
 class Asked:
     """One order that was asked for, and what came of it; a status of 0 where the connection broke off."""
 
-    order: "Order"
+    order: Order
     status: int
     seconds: float
     ended: float
@@ -76,7 +74,7 @@ def typical(asked: list[Asked], *statuses: int) -> float:
 class Caller(Connection):
     """A connection whose answers are only written down: nobody waits for them, so nobody has to be woken."""
 
-    def __init__(self, asked: list[Asked], free: deque["Caller"]) -> None:
+    def __init__(self, asked: list[Asked], free: deque[Caller]) -> None:
         super().__init__()
         self._asked, self._free = asked, free
         self._began = 0.0
@@ -159,7 +157,7 @@ class Crowd:
             caller.close()
         return asked
 
-    async def _connect(self, connection: ConnectionT) -> ConnectionT:
+    async def _connect[ConnectionT: Connection](self, connection: ConnectionT) -> ConnectionT:
         loop = asyncio.get_running_loop()
         address = (next(self._addresses), 0)
         await loop.create_connection(lambda: connection, HOST, self._edge, local_addr=address)

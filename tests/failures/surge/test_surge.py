@@ -75,7 +75,7 @@ async def shop(surge_stack: NativeStack, tmp_path_factory: pytest.TempPathFactor
         yield shop
 
 
-async def confirmed_per_second(books: Books, crowd: "asyncio.Task[object]") -> float:
+async def confirmed_per_second(books: Books, crowd: asyncio.Task[object]) -> float:
     """What is carried all the way to a confirmed order, while the crowd is at it."""
     await asyncio.sleep(SETTLING_SECONDS)
     before, began = await books.value("orders", CONFIRMED), time.monotonic()
@@ -110,7 +110,7 @@ async def idle_latency(shop: Shop, books: Books, sku: str) -> float:
     return median(took)
 
 
-def verified(stack: NativeStack, told: Path, asked: Iterable[Asked]) -> "subprocess.CompletedProcess[str]":
+def verified(stack: NativeStack, told: Path, asked: Iterable[Asked]) -> subprocess.CompletedProcess[str]:
     """Whether everything that was promised was kept."""
     with Recorder(told) as recorder:
         for each in asked:

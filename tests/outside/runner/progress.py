@@ -15,7 +15,7 @@ LOG_INTERVAL_SECONDS = 30  # where the output is no terminal
 CLEAR_LINE = "\r\033[K"
 
 
-def failure(report: "pytest.TestReport | pytest.CollectReport") -> str:
+def failure(report: pytest.TestReport | pytest.CollectReport) -> str:
     """The test's name and its traceback. The captured output is left to pytest's summary."""
     return f"FAILED {report.nodeid}\n{report.longreprtext}"
 
@@ -27,16 +27,16 @@ class Writer:
         self._file = file
         self._outcome = "passed"
 
-    def pytest_collection_finish(self, session: "pytest.Session") -> None:
+    def pytest_collection_finish(self, session: pytest.Session) -> None:
         # By arguments and file, so that processes which share their tests count them once.
         arguments = session.config.invocation_params.args
         self._append("selected", Counter(f"{arguments} {item.path}" for item in session.items))
 
-    def pytest_collectreport(self, report: "pytest.CollectReport") -> None:
+    def pytest_collectreport(self, report: pytest.CollectReport) -> None:
         if report.failed:
             self._append("failure", failure(report))
 
-    def pytest_runtest_logreport(self, report: "pytest.TestReport") -> None:
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         if report.failed:
             self._append("failure", failure(report))
         if not report.passed and self._outcome != "failed":

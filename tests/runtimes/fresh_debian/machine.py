@@ -16,10 +16,12 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
+from outside import conda
 from quicksand.base.checkout import CHECKOUT, INFRA
 from quicksand.runtimes.native import free_base
 
 PREREQUISITES = ("curl", "git", "make")
+PYTHON = "3.15.1"
 KEEP = "BARE_KEEP"  # a directory: the root file systems are made in it, and stay there
 CERTIFICATES = "/etc/host-certificates.pem"
 NETWORK_VARIABLES = re.compile(r"(https?|no)_proxy|PIP_INDEX_URL|PIP_DEFAULT_TIMEOUT", re.IGNORECASE)
@@ -80,6 +82,9 @@ class Machine:
         _run(*self._enter, "mmdebstrap", *options, release, root, *sources)
         for source, target in (("/etc/hosts", "/etc/hosts"), (_certificates(), CERTIFICATES)):
             _run(*self._enter, "install", "--mode=0644", source, f"{root}{target}")
+        python = conda.program("python", PYTHON)  # Debian 12 and 13 have only older ones
+        _run(*self._enter, "cp", "--archive", "--parents", python.parents[1], root)
+        _run(*self._enter, "ln", "--symbolic", python, f"{root}/usr/local/bin/python3.15")
         _run(*self._enter, "env", f"--chdir={root}", "sh", "-ec", MOUNTS)
         user, home, _ = self._account
         if self._account != ROOT:

@@ -24,7 +24,7 @@ class User:
     variables: Mapping[str, str]
     program: Sequence[str | Path] = ()
 
-    def having(self, *program: str | Path, **variables: str) -> "User":
+    def having(self, *program: str | Path, **variables: str) -> User:
         return replace(self, program=program, variables={**self.variables, **variables})
 
     def types(self, *words: str | Path, status: int = 0, seconds: float = PATIENCE_SECONDS) -> str:

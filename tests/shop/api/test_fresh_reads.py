@@ -44,7 +44,7 @@ def behind_edge(stack: NativeStack, session: aiohttp.ClientSession) -> Shop:
 
 
 @pytest.fixture
-async def replica(stack: NativeStack) -> AsyncIterator["asyncpg.Connection[asyncpg.Record]"]:
+async def replica(stack: NativeStack) -> AsyncIterator[asyncpg.Connection[asyncpg.Record]]:
     """The replica, as superuser; its replay goes on at the end, and services read from it again."""
     name = "postgres-replica"
     socket, port = str(stack.layout.postgres_socket(name)), stack.ports[name]
@@ -65,7 +65,7 @@ async def read_price(shop: Shop, sku: str) -> int:
 
 
 async def test_writers_read_what_they_wrote_while_the_replica_stands_still(
-    stack: NativeStack, session: aiohttp.ClientSession, replica: "asyncpg.Connection[asyncpg.Record]"
+    stack: NativeStack, session: aiohttp.ClientSession, replica: asyncpg.Connection[asyncpg.Record]
 ) -> None:
     """Products are cached, orders are not."""
     shops = [Shop(session, stack.url("edge"), Tokens.load(stack.name)) for _ in range(WRITERS)]
@@ -91,7 +91,7 @@ async def test_writers_read_what_they_wrote_while_the_replica_stands_still(
                 answer = await without.ask("GET", f"/orders/{order_id}", customer=customer)
                 stale["without"] += answer.status == 404
 
-    await asyncio.gather(*map(write_and_read, shops, skus))
+    await asyncio.gather(*map(write_and_read, shops, skus, strict=False))
     assert stale["with"] == 0
     assert stale["without"] > 0
 

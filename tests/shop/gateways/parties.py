@@ -19,7 +19,6 @@ import aiohttp
 import pytest
 
 from gateways.proxy import StripeScript
-from outside.conda import program
 from provider.testing import RunningProvider
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.http import ask

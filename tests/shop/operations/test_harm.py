@@ -26,7 +26,7 @@ async def status(session: aiohttp.ClientSession, url: str) -> int:
     try:
         async with session.get(url, timeout=BRIEF) as answer:
             return answer.status
-    except (aiohttp.ClientError, TimeoutError):
+    except aiohttp.ClientError, TimeoutError:
         return 0
 
 

@@ -104,9 +104,7 @@ def empty_database(stack: NativeStack) -> Iterator[None]:
 
 
 @pytest.fixture(scope="module")
-def started(
-    stack: NativeStack, places: dict[str, object], empty_database: None
-) -> Iterator[dict[str, "Future[Ended]"]]:
+def started(stack: NativeStack, places: dict[str, object], empty_database: None) -> Iterator[dict[str, Future[Ended]]]:
     """Every mistake made, as many at a time as there are processors: mostly they import what they need."""
     base = free_base()
     with ThreadPoolExecutor(os.cpu_count()) as threads:
@@ -144,7 +142,7 @@ def start(mistake: Mistake, variables: dict[str, str]) -> Ended:
 
 @pytest.mark.parametrize("name", MISTAKES)
 def test_a_mistake_gets_one_sentence_that_names_it(
-    name: str, started: dict[str, "Future[Ended]"], places: dict[str, object]
+    name: str, started: dict[str, Future[Ended]], places: dict[str, object]
 ) -> None:
     ended = started[name].result()
 

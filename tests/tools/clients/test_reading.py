@@ -17,7 +17,7 @@ async def test_who_is_cancelled_while_connecting_leaves_nothing_open(
     opened: list[asyncpg.Connection[Any]] = []
     hangs = asyncio.Event()
 
-    async def second_hangs(dsn: str, database: str) -> "asyncpg.Connection[Any]":
+    async def second_hangs(dsn: str, database: str) -> asyncpg.Connection[Any]:
         if opened:
             hangs.set()
             await asyncio.Event().wait()

@@ -160,12 +160,12 @@ def test_every_accepted_pair_of_plain_types_loses_nothing():
 
 class Tree(BaseModel):
     size: int
-    children: list["Tree"]
+    children: list[Tree]
 
 
 class TextTree(BaseModel):
     size: str
-    children: list["TextTree"]
+    children: list[TextTree]
 
 
 CARD, CASH = model(by=Literal["card"], fee=int), model(by=Literal["cash"])

@@ -206,7 +206,7 @@ def _validate_environment(file: Path, service: Service) -> None:
                 raise DeclarationError(f"{file}: {name!r} cannot be a variable's name: write it as QS_CARRIER_URL")
             try:
                 value.format(host="", **ADDRESSES)
-            except (AttributeError, LookupError, ValueError):
+            except AttributeError, LookupError, ValueError:
                 known = ", ".join(f"{{{each}}}" for each in ("host", *ADDRESSES))
                 raise DeclarationError(
                     f"{file}: {name} must be a text in quotes, which may name {known}; write other braces twice"

@@ -116,7 +116,8 @@ def _for_method(route: RouteContext, method: str) -> APIRoute:
         del options["response_model"]  # FastAPI then finds the items' type in the return annotation
     if (authenticate := authentication_of(route.dependant)) and not getattr(route.endpoint, ANONYMOUS, False):
         options["dependencies"] = [Depends(authenticate), *options["dependencies"]]
-    found = APIRoute(**options | {"methods": [method]})
+    options["methods"] = [method]
+    found = APIRoute(**options)
     name = route.operation_id or route.name
     found.operation_id = name if len(_methods(route)) == 1 else f"{name}_{method.lower()}"
     return found

@@ -172,7 +172,7 @@ def _of_wheel(file: Path) -> Pin:
             version = _version(archive.read(f"quicksand/{VERSION_FILE}"))
     except OSError as error:
         raise PinError(f"{file} cannot be read ({error.strerror}): name Quicksand's wheel") from None
-    except (zipfile.BadZipFile, KeyError):
+    except zipfile.BadZipFile, KeyError:
         raise PinError(
             f"{file} is not Quicksand's wheel: name a file such as quicksand-1.0.0-py3-none-any.whl"
         ) from None

@@ -63,7 +63,7 @@ class Answers:
     @classmethod
     def parse(
         cls, name: str, listens_to: str | None, emits: str | None, effect: str | None, names: str | None = None
-    ) -> "Answers":
+    ) -> Answers:
         """Validate the arguments. Raises `StackError` for an invalid or taken name, or an event without a publisher."""
         check_service_name(name)
         consumed, emitted = published_events(listens_to) if listens_to else [], new_event(emits or f"{name}.done")

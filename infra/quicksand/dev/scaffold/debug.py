@@ -94,7 +94,7 @@ def _variables(stack: Stack, name: str) -> dict[str, str]:
 
 
 @contextmanager
-def _serving(name: str, variables: Mapping[str, str]) -> Iterator["subprocess.Popen[bytes]"]:
+def _serving(name: str, variables: Mapping[str, str]) -> Iterator[subprocess.Popen[bytes]]:
     command = [sys.executable, "-m", "chassis", "serve", name]
     with subprocess.Popen(command, env={**os.environ, **variables}) as process:  # noqa: S603  our own program
         try:
@@ -113,12 +113,12 @@ def _free_ports() -> dict[str, int]:
         return dict(zip(PORTS, (first.getsockname()[1], second.getsockname()[1]), strict=True))
 
 
-def _has_settled(name: str, mtimes: Mapping[Path, int], process: "subprocess.Popen[bytes]", health_port: int) -> bool:
+def _has_settled(name: str, mtimes: Mapping[Path, int], process: subprocess.Popen[bytes], health_port: int) -> bool:
     """Whether the process is ready, has ended, or is outdated already."""
     return process.poll() is not None or probes.http_ok(health_port, "/readyz") or _modification_times(name) != mtimes
 
 
-def _wait_for_change(name: str, mtimes: Mapping[Path, int], process: "subprocess.Popen[bytes]") -> None:
+def _wait_for_change(name: str, mtimes: Mapping[Path, int], process: subprocess.Popen[bytes]) -> None:
     reported = False
     while _modification_times(name) == mtimes:
         if not reported and process.poll() is not None:

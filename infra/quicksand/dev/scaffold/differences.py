@@ -46,7 +46,7 @@ class Differences:
     @classmethod
     def find(
         cls, connection: sa.Connection, models: sa.MetaData, ignored: Collection[str], intent: Intent, command: str
-    ) -> "Differences":
+    ) -> Differences:
         """Compare the database with the models, except `ignored` tables. The caller must roll the transaction back.
 
         Raises one `StackError` for all new columns that existing rows or older code cannot fill, likely renames, and

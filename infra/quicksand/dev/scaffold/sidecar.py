@@ -84,7 +84,7 @@ def _certificates(path: str) -> str:
         content = home.expanded(path).read_bytes()
         found = "".join(f"{each}\n" for each in CERTIFICATES.findall(content.decode(errors="replace")))
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=found)
-    except (ssl.SSLError, ValueError, TypeError):
+    except ssl.SSLError, ValueError, TypeError:
         raise StackError(f"sslrootcert names {path}, which has no certificate: put the CA's there, in PEM") from None
     except OSError as error:
         raise StackError(f"sslrootcert names {path}, which cannot be read ({error.strerror}): correct it") from None

@@ -33,7 +33,7 @@ class Trial:
 
     @classmethod
     @contextmanager
-    def begin(cls) -> "Iterator[Trial]":
+    def begin(cls) -> Iterator[Trial]:
         """Copy the checkout for the duration of the block."""
         with TemporaryDirectory(prefix="quicksand-") as directory:
             root = Path(directory) / "quicksand"

@@ -18,6 +18,7 @@ from quicksand.ops.backup.nodes import run_on_node
 from quicksand.ops.backup.times import format_time, parse_moment
 from quicksand.runtimes.select import implementation
 from quicksand.stack import Stack, StackError, lock
+lazy from quicksand.runtimes.swarm import own  # needs Linux or macOS
 
 MB = 1e6
 
@@ -67,8 +68,6 @@ def _parser() -> Parser:
 def _stack(arguments: argparse.Namespace) -> Stack:
     if not arguments.manager:
         return runtimes.running(arguments.stack)
-    from quicksand.runtimes.swarm import own  # noqa: PLC0415  needs Linux or macOS
-
     return own.find(arguments.stack, arguments.manager)
 
 

@@ -4,9 +4,6 @@ import os
 import signal
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from typing import TypeVar
-
-T = TypeVar("T")
 
 HANDLED = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT") if hasattr(signal, name)]
 STDERR = 2
@@ -46,7 +43,7 @@ class Signals:
         finally:
             self._cancellable = False
 
-    def complete(self, step: Callable[..., T], *arguments: object) -> T:
+    def complete[T](self, step: Callable[..., T], *arguments: object) -> T:
         """Run an idempotent step, and repeat it if a signal arrived meanwhile.
 
         Deferring is not enough, because a signal from the terminal also kills the step's subprocesses.

@@ -16,6 +16,10 @@ from quicksand.base.parser import EXIT_CANNOT_RUN, Parser
 from quicksand.base.services import SERVICES
 from quicksand.runtimes import select
 from quicksand.stack import StackError, remembered
+lazy from quicksand.runtimes import docker
+lazy from quicksand.runtimes.compose import ComposeStack
+lazy from quicksand.runtimes.kubernetes import one_off, stack
+lazy from quicksand.runtimes.native import NativeStack, jobs  # it needs Linux
 
 RUN = ("run", "--rm", "--no-deps", "-T")  # use a new container, because the service's container may fail to start
 DEFINITIONS = "-m quicksand.topology definitions"
@@ -59,8 +63,6 @@ def _checker(name: str) -> Callable[[str], int]:
 
 
 def _native_checker(name: str) -> Callable[[str], int]:
-    from quicksand.runtimes.native import NativeStack, jobs  # noqa: PLC0415  it needs Linux
-
     stack = NativeStack(name)
 
     def check(service: str) -> int:
@@ -78,8 +80,6 @@ def _compose_checker(name: str) -> Callable[[str], int]:
 
 
 def _kubernetes_checker(name: str) -> Callable[[str], int]:
-    from quicksand.runtimes.kubernetes import one_off, stack  # noqa: PLC0415  only where it is used
-
     cluster = stack.KubernetesStack(name).cluster
     return lambda service: one_off.run(cluster, f"check-{service}", ["python", *_arguments(service, PLAIN_DEFINITIONS)])
 
@@ -95,9 +95,6 @@ def _check_observer(name: str) -> int:
 
 def _compose(name: str) -> tuple[Callable[..., int], str]:
     """Return a function that runs a container of this stack, and the command that prints the broker's definitions."""
-    from quicksand.runtimes import docker  # noqa: PLC0415  only where it is used
-    from quicksand.runtimes.compose import ComposeStack  # noqa: PLC0415  only where it is used
-
     stack = ComposeStack(name)
     options, variables = stack.image_set.options, stack.environment()
     definitions = f"{shlex.join(['docker', 'compose', '-p', name, *options, *RUN])} secrets python {DEFINITIONS}"

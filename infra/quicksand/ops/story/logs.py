@@ -70,7 +70,7 @@ def steps(lines: Lines, emitted: Mapping[str, datetime]) -> Iterator[Step]:
         try:
             fields = json.loads(line)
             at, message = datetime.fromisoformat(fields["time"]), f"{fields['level']}: {fields['event']}"
-        except (ValueError, LookupError, TypeError):  # a line in another format, or a partial one
+        except ValueError, LookupError, TypeError:  # a line in another format, or a partial one
             continue
         more = [f"{name}={_short(name, value)}" for name, value in fields.items() if name not in KNOWN]
         at = max(at, emitted.get(fields.get("event_id"), at))

@@ -22,6 +22,7 @@ from quicksand.runtimes.compose.stack import ComposeStack
 from quicksand.runtimes.docker import preflight
 from quicksand.runtimes.docker.container_stack import ARCHIVE
 from quicksand.stack import Client, Report, Stack, StackError
+lazy from quicksand.runtimes.native import NativeStack, patroni  # needs Linux
 
 NODES = ComposeStack.postgres
 # Links the user's settings for pgBackRest, as the image's start.sh does.
@@ -172,8 +173,6 @@ def _in_containers(stack: ComposeStack) -> Callable[[str, str], Client]:
 
 
 def _natively(name: str) -> Callable[[str, str], Client]:
-    from quicksand.runtimes.native import NativeStack, patroni  # noqa: PLC0415  needs Linux
-
     stack = NativeStack(name)
     backup_settings.reject_forgotten(stack.plan.backup_conf)
     layout, plan = stack.layout, replace(stack.plan, backup_conf=str(backup_settings.file()))

@@ -19,6 +19,9 @@ from quicksand.stack.alarms import REFUSAL
 from quicksand.topology.files import read_definitions
 from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import declared, extended, with_live_partitions
+lazy from quicksand.ops.upgrade import broker_losses
+lazy from quicksand.runtimes.native import NativeStack, jobs, rabbitmq  # needs Linux
+lazy from quicksand.topology.apply import import_definitions  # the chassis does not load on Windows
 
 BROKER = "rabbitmq"
 REFUSED = (
@@ -47,8 +50,6 @@ def up(stack: Stack, start: Callable[[], bool], report: Report, *, replace: bool
         elif not _lacks_partitions(stack):  # it does after a kill before their declaration, or a loss of its data
             raise
     if (count := _partitions(stack)) > declared(definitions := read_definitions()):
-        from quicksand.topology.apply import import_definitions  # noqa: PLC0415  the chassis does not load on Windows
-
         report(f"declaring the queues of {count} partitions, without which no service starts")
         stack.start(BROKER)
         if problems := import_definitions(extended(definitions, count), _management(stack)):
@@ -57,8 +58,6 @@ def up(stack: Stack, start: Callable[[], bool], report: Report, *, replace: bool
 
 
 def _set_data_aside(stack: Stack, report: Report) -> None:
-    from quicksand.ops.upgrade import broker_losses  # noqa: PLC0415  slow to import, and every `up` loads this module
-
     try:
         losses = broker_losses.possible(stack)
     except StackError as error:
@@ -97,7 +96,7 @@ def _enable_feature_flags(stack: Stack, report: Report) -> None:
         management = _management(stack)
         management.timeout_seconds = QUERY_SECONDS
         flags, running = management.get("feature-flags"), management.get("overview")["rabbitmq_version"]
-    except (KeyError, OSError, StackError, ManagementError):  # only the broker is down
+    except KeyError, OSError, StackError, ManagementError:  # only the broker is down
         return
     disabled = [flag["name"] for flag in flags if (flag["state"], flag["stability"]) == ("disabled", "stable")]
     if disabled and _series(_in_home(stack, "rabbitmqctl version")) > _series(running):
@@ -132,8 +131,6 @@ def _in_home(stack: Stack, script: str) -> str:
         run = ("compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "--entrypoint", "sh")
         output = docker.run(*run, BROKER, *arguments, environment=stack.environment(), timeout_seconds=JOB_SECONDS)
     else:
-        from quicksand.runtimes.native import NativeStack, jobs, rabbitmq  # noqa: PLC0415  needs Linux
-
         layout = NativeStack(stack.name).layout
         variables = {**stack.variables(BROKER), "PATH": f"{rabbitmq.BINARIES}:{jobs.PATH}"}
         output = jobs.run(layout, "rabbitmq-upgrade", ["sh", *arguments], env=variables)

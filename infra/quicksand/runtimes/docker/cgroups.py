@@ -16,7 +16,7 @@ def read_on_host(container: str, pid: int, root: Path = Path("/")) -> str | None
         groups = {name: group for _, names, group in lines if container in group for name in names.split(",")}
         file = f"cpuacct{groups['cpuacct']}/cpuacct.usage" if "cpuacct" in groups else f".{groups['']}/cpu.stat"
         return (root / "sys/fs/cgroup" / file).read_text()
-    except (OSError, KeyError):
+    except OSError, KeyError:
         return None
 
 

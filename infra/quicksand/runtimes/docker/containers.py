@@ -85,7 +85,7 @@ class Container:
         """Run a `docker` command with this container's id as its last argument."""
         docker.run(*self.engine, *args, self.id)
 
-    def refreshed(self) -> "Container":
+    def refreshed(self) -> Container:
         """Inspect the container again on the local engine, and return the new snapshot."""
         return _container(json.loads(docker.run("inspect", self.id))[0])
 

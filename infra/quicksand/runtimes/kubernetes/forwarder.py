@@ -176,7 +176,7 @@ async def _accept(route: Route, reader: asyncio.StreamReader, writer: asyncio.St
 async def _forward(route: Route, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     try:
         from_server, to_server = await route.connect()
-    except (OSError, StackError):
+    except OSError, StackError:
         writer.transport.abort()
         return
     try:

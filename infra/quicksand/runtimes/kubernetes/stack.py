@@ -24,6 +24,10 @@ from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
 from quicksand.stack import Client, Component, Settings, StackError, remembered
 from quicksand.stack.probes import parse_waiting
 from quicksand.stack.stack import LockSite
+lazy from quicksand.runtimes.kubernetes.install import (
+    install,  # only this needs PyYAML
+    uninstall,  # needs PyYAML
+)
 
 SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
 # A script that runs in a service's container, and prints why the service is not ready.
@@ -66,8 +70,6 @@ class KubernetesStack(stack.Stack):
         """Nothing has to be installed."""
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
-        from quicksand.runtimes.kubernetes.install import install  # noqa: PLC0415  only this needs PyYAML
-
         started = time.monotonic()
         self._report(f"{self.name}: in the namespace {self.cluster.namespace} of {self.cluster.context}")
         changed = install(
@@ -104,8 +106,6 @@ class KubernetesStack(stack.Stack):
         return "" if readiness.routes(self.published["edge-metrics"]) else "the edge does not route yet"
 
     def down(self, *, volumes: bool = False) -> None:
-        from quicksand.runtimes.kubernetes.install import uninstall  # noqa: PLC0415  needs PyYAML
-
         self._report(f"{self.name}: in the namespace {self.cluster.namespace} of {self.cluster.context}")
         uninstall(self.name, self.target, volumes=volumes, confirmed=os.environ.get("CONFIRM", ""))
 

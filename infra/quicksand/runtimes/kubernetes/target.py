@@ -12,6 +12,7 @@ from pathlib import Path
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.base.files import write_atomically
+lazy from quicksand.runtimes.docker import preflight
 
 STATE = CHECKOUT / ".kubernetes"  # not in git
 CONTEXT, NAMESPACE = "QUICKSAND_CONTEXT", "QUICKSAND_NAMESPACE"
@@ -30,8 +31,6 @@ class Target:
     @property
     def directory(self) -> Path:
         """The secrets directory: SECRETS if the shell sets it, or else the directory saved by the last `up`."""
-        from quicksand.runtimes.docker import preflight  # noqa: PLC0415  every command imports this module
-
         kept = self.secrets and not os.environ.get("SECRETS")
         return Path(self.secrets) if kept else preflight.secrets_directory().resolve()
 

@@ -32,7 +32,7 @@ class Layout:
         self.supervisor_socket = root / "supervisor.sock"  # accessible only to the user who runs the stack
 
     @classmethod
-    def of(cls, stack: str) -> "Layout":
+    def of(cls, stack: str) -> Layout:
         """Return a stack's layout below QUICKSAND_STATE, /var/lib (for root), or the user's state directory."""
         if not re.fullmatch(r"[a-z0-9][a-z0-9-]{0,30}", stack):
             raise StackError(f"'{stack}' is no name for a stack: use up to 31 of a-z, 0-9 and '-'")

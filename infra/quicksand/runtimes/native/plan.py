@@ -57,7 +57,7 @@ class Plan:
         """Name the substitute that serves while a service's only instance is replaced. `None` if it has several."""
         return instance(service, 2) if len(self.instances(service)) == 1 else None
 
-    def check_conflict(self, stack: str, running: "Plan | None") -> None:
+    def check_conflict(self, stack: str, running: Plan | None) -> None:
         """Raise `StackError` if the stack already runs from another checkout, or on other ports."""
         if running is None:
             return
@@ -117,7 +117,7 @@ def _read(layout: Layout) -> tuple[Plan | None, bool]:
         return Plan(**stored, settings=settings), document["complete"]
     except FileNotFoundError:
         return None, False
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         raise StackError(f"{_file(layout)} is damaged: delete it and start the stack again") from None
 
 

@@ -13,6 +13,7 @@ from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
 from quicksand.stack import JOB_SECONDS, probes
+lazy from chassis.contracts.snapshot import ACCEPT
 
 
 def programs(layout: Layout, plan: Plan) -> list[Program]:
@@ -49,8 +50,6 @@ def environment(layout: Layout, plan: Plan, component: str) -> dict[str, str]:
 
 def migrate(layout: Layout, plan: Plan, service: str, *options: str) -> str:
     """Run a service's migration job with these options, as the role that owns its tables. Returns what it printed."""
-    from chassis.contracts.snapshot import ACCEPT  # noqa: PLC0415  `status` must not wait for the chassis
-
     secrets = passwords.directory(layout, f"migrate-{service}")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(plan), "QS_SECRETS_DIR": str(secrets)}
     if SERVICES[service].sidecar:

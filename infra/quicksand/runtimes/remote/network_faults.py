@@ -25,6 +25,7 @@ from quicksand.runtimes.remote import nodes as postgres
 from quicksand.runtimes.remote import stack
 from quicksand.stack import DEFAULT_STACK, Component, Report, StackError, internal, lock
 from quicksand.stack.stack import LockSite
+lazy import redis
 
 INTERNAL_PORT = 8081  # the same in every service's container
 PATRONI_PORT = 8008
@@ -190,8 +191,6 @@ class ReachedStack(stack.RemoteStack):
 
         Raises `StackError` if Redis is unreachable or rejects a command.
         """
-        import redis  # noqa: PLC0415  slow to import, and needed only for a fault
-
         url, password = f"redis://{os.environ['REDIS_ADDRESS']}?protocol=2", self.secret("redis")
         try:
             with redis.Redis.from_url(

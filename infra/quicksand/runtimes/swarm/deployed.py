@@ -9,7 +9,6 @@ from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING
 
 from quicksand.base import passwords
 from quicksand.base.services import SERVICES
@@ -23,9 +22,7 @@ from quicksand.runtimes.swarm.clusters import MEMBERS
 from quicksand.runtimes.swarm.retries import CONFLICT_SECONDS, retry
 from quicksand.runtimes.swarm.tasks import JOBS
 from quicksand.stack import StackError, rotation
-
-if TYPE_CHECKING:
-    from quicksand.runtimes.swarm.handover import Handover
+lazy from quicksand.runtimes.swarm.handover import Handover  # needs PyYAML, which only deploying installs
 
 BROKERS = tuple(f"rabbitmq-{member}" for member in MEMBERS)
 STANDBY = "SELECT application_name FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')"
@@ -137,13 +134,11 @@ class DeployedStack(container_stack.ContainerStack):
         servers = (*SERVICES, *self.postgres, *BROKERS, "redis")
         self._replace(handover, *(name for name in handover.services if name not in servers))
 
-    def _handover(self, *, newest: bool) -> "Handover":
+    def _handover(self, *, newest: bool) -> Handover:
         """Return the object that updates Swarm services' secrets. With `newest`, it omits the old passwords."""
-        from quicksand.runtimes.swarm.handover import Handover  # noqa: PLC0415  needs PyYAML, which only deploying installs
-
         return Handover(self.name, self.manager, self.secrets, newest=newest)
 
-    def _replace(self, handover: "Handover", *services: str) -> None:
+    def _replace(self, handover: Handover, *services: str) -> None:
         """Give these services new instances with the new secrets, and wait for each service that is not a job."""
         if outdated := [service for service in services if handover.outdated(service)]:
             self._report(f"replacing {', '.join(outdated)}")
@@ -156,7 +151,7 @@ class DeployedStack(container_stack.ContainerStack):
                     f" logs {self.name}_{service}, then repeat the command"
                 )
 
-    def _replace_postgres(self, handover: "Handover") -> None:
+    def _replace_postgres(self, handover: Handover) -> None:
         """Replace the Postgres nodes: first any that an interrupted rotation left unhealthy, the primary last."""
         leader, standbys = retry(lambda: (self.primary, self._standbys()))
         for node in sorted(self.postgres, key=lambda node: (node == leader, node in standbys)):
@@ -176,7 +171,7 @@ class DeployedStack(container_stack.ContainerStack):
         if node != self.primary and node not in self._standbys():
             raise StackError(f"{node} does not replicate from the primary: see docker service logs {self.name}_{node}")
 
-    def _replace_brokers(self, handover: "Handover") -> None:
+    def _replace_brokers(self, handover: Handover) -> None:
         """Replace the brokers, starting with any that is down.
 
         Each broker's peers learn its new Erlang cookie first.

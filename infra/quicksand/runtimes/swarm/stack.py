@@ -22,6 +22,7 @@ from quicksand.runtimes.swarm.translate import VOLUME_NODE
 from quicksand.stack import WAITING_SECONDS, Component, Settings, StackError
 from quicksand.topology import members
 from quicksand.topology.management import Management, ManagementError
+lazy from quicksand.runtimes.swarm.deploy import deploy, image_references  # only this needs PyYAML
 
 OWNER = HOME / "stack"  # a file that names the stack whose data is in the lab, to protect it from other stacks
 START_SECONDS = 420.0  # enough to start three brokers and three databases on two busy cores
@@ -41,8 +42,6 @@ class SwarmStack(deployed.DeployedStack):
         return f"{engine.check_requirements()} are available, with {sets.choose().where}"
 
     def up(self, *, replicas: int | None = None, settings: Settings | None = None) -> bool:
-        from quicksand.runtimes.swarm.deploy import deploy, image_references  # noqa: PLC0415  only this needs PyYAML
-
         if settings or replicas:
             raise StackError("a stack takes settings and replicas from infra/swarm/stack.yml, which is generated")
         if owner := self._other_owner:

@@ -5,7 +5,6 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
 from itertools import chain
-from typing import TypeVar
 
 from quicksand.runtimes.docker.containers import Container, Row, inspect_all
 from quicksand.runtimes.swarm.lab import MACHINES
@@ -13,7 +12,6 @@ from quicksand.runtimes.swarm.machine import Machine
 from quicksand.stack import StackError
 
 JOBS = ("migrate-", "topology", "volumes")
-T = TypeVar("T", bound=Container)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,7 +32,7 @@ def at(stack: str, engines: Sequence[Sequence[str]]) -> dict[str, Container]:
     return _by_name(one for number, engine in enumerate(engines, 1) for one in _read(Container, stack, engine, number))
 
 
-def _by_name(found: Iterable[T]) -> dict[str, T]:
+def _by_name[T: Container](found: Iterable[T]) -> dict[str, T]:
     """Index containers by name, without jobs. If two share a name during an update, the newest running one wins."""
     wanted = [task for task in found if not task.service.startswith(JOBS)]
     ranked = sorted(wanted, key=lambda task: (task.service, task.number, task.runs, task.started))
@@ -48,7 +46,7 @@ def _on(stack: str, machine: Machine) -> list[Task]:
         return []
 
 
-def _read(kind: type[T], stack: str, engine: Sequence[str], number: int, **own: object) -> Iterator[T]:
+def _read[T: Container](kind: type[T], stack: str, engine: Sequence[str], number: int, **own: object) -> Iterator[T]:
     """Yield the stack's containers on one engine. A global service's container (an edge) is numbered `number`."""
     for row in _rows(stack, engine):
         labels = row["Config"]["Labels"]

@@ -22,7 +22,7 @@ def of_entry(entry: Entry, documented: set[str]) -> str:
     foreign = [str(base) for base in source.bases if not _is_ours(base)]
     bases = ", ".join(ours + foreign)
     body = "\n".join(of_member(each) for each in entry.members if not has_section(each))
-    head = f"{_decorators(source)}class {source.name}{bases and f'({bases})'}:"
+    head = f"{_decorators(source)}class {source.name}{_type_parameters(source)}{bases and f'({bases})'}:"
     return f"{head}\n{indent(body, '    ')}" if body else f"{head} ..."
 
 
@@ -48,8 +48,17 @@ def _decorators(source: griffe.Object) -> str:
     return "".join(f"@{found}\n" for name in DECORATORS if (found := decorator(source, name)))
 
 
+def _type_parameters(source: griffe.Class | griffe.Function) -> str:
+    stars = {griffe.TypeParameterKind.type_var_tuple: "*", griffe.TypeParameterKind.param_spec: "**"}
+    names = [
+        f"{stars.get(each.kind, '')}{each.name}{f': {each.bound}' if each.bound else ''}"
+        for each in source.type_parameters
+    ]
+    return f"[{', '.join(names)}]" if names else ""
+
+
 def _function(function: griffe.Function) -> str:
-    head = f"{'async ' if 'async' in function.labels else ''}def {function.name}("
+    head = f"{'async ' if 'async' in function.labels else ''}def {function.name}{_type_parameters(function)}("
     tail = f") -> {function.returns}: ..." if function.returns and function.name != "__init__" else "): ..."
     parameters = [] if decorator(function, "fixture") else _parameters(function)
     return _decorators(function) + head + ", ".join(parameters) + tail

@@ -33,8 +33,8 @@ SETTINGS = {
 
 
 class Databases(NamedTuple):
-    orders: "asyncpg.Connection[Any]"
-    payments: "asyncpg.Connection[Any]"
+    orders: asyncpg.Connection[Any]
+    payments: asyncpg.Connection[Any]
 
 
 def addresses(stack: Stack) -> tuple[str, str]:

@@ -76,7 +76,7 @@ class Entry:
         return int(seconds * 1000 * random.uniform(0.8, 1.2))  # noqa: S311  jitter, not cryptography
 
     @classmethod
-    def parse(cls, content: bytes) -> "Entry":
+    def parse(cls, content: bytes) -> Entry:
         timeline, version, lsn, text = content.split(b" ", 3)
         body = text[1:] if text.startswith(VALUE) else None
         return cls(int(version), Position(int(timeline), int(lsn)), body, text == TOMBSTONE)

@@ -6,7 +6,7 @@ Everything in Redis can be restored from elsewhere. So callers catch `RedisAwayE
 import asyncio
 import hashlib
 from collections.abc import Awaitable, Callable, Sequence
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 from pydantic import Field, SecretStr
 from redis.asyncio import ConnectionPool, SSLConnection
@@ -23,7 +23,6 @@ from chassis.telemetry import get_logger
 
 CONNECTIONS = 16  # enough, because a command takes a fraction of a millisecond, and Redis runs one at a time
 WAITING = 1024  # this many calls may wait for a connection; further calls fail at once
-T = TypeVar("T")
 
 
 class RedisSettings(TlsSettings):
@@ -116,7 +115,7 @@ class Redis:
             )
         )
 
-    async def call(self, command: Callable[["Client"], Awaitable[T]]) -> T:
+    async def call[T](self, command: Callable[[Client], Awaitable[T]]) -> T:
         """Await `command(client)` with redis-py's client, and return its result.
 
         Raises `RedisAwayError`, an `OSError`, if Redis is unreachable, times out, or responds with an error.
@@ -147,7 +146,7 @@ class Redis:
         await self._client.aclose(close_connection_pool=True)
 
 
-async def _run(client: "Client", script: Script, arguments: Sequence[Any], keys: int) -> Any:
+async def _run(client: Client, script: Script, arguments: Sequence[Any], keys: int) -> Any:
     try:
         return await client.fcall(script.function, keys, *arguments)
     except ResponseError as error:

@@ -47,7 +47,7 @@ async def check_trials(
             issue = await _run_trial(settings, vhost, trial)
         except ProbableAuthenticationError:
             return [missing(f"{server} rejects user {settings.user} with this password")]
-        except (InvalidFrameError, ConnectionClosed):
+        except InvalidFrameError, ConnectionClosed:
             issue = f"it does not exist, is closed to user {settings.user}, is down, or has too many connections"
         except BROKER_ERRORS as error:
             return [*findings, unreachable(server, settings, error)]

@@ -5,7 +5,7 @@ import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import replace
-from typing import Any, TypeAlias
+from typing import Any
 
 import asyncpg
 
@@ -21,7 +21,7 @@ from chassis.data.driver.pool import PLANNER
 from chassis.data.errors import DRIVER_ERRORS
 from chassis.schema import branches, chassis_migrations, drift, migrations, namespace
 
-Session: TypeAlias = "asyncpg.Connection[Any]"
+type Session = asyncpg.Connection[Any]
 
 # Returns a message for each missing privilege of the service's two roles: the current user, which the service runs as,
 # and the owner ($1), which runs the migrations. $2 is the schema.
@@ -136,7 +136,7 @@ def _connector(settings: DatabaseSettings) -> Connector:
     return connector
 
 
-async def _run(checks: "list[_Check]") -> list[Finding]:
+async def _run(checks: list[_Check]) -> list[Finding]:
     findings = [finding for found in await asyncio.gather(*(one.run() for one in checks)) for finding in found]
     if all(finding.ok for finding in findings) and not any(one.primary for one in checks):
         findings.append(Finding(ok=False, sentence="no database node is the primary: add it to QS_DATABASE_HOSTS"))

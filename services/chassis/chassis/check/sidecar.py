@@ -77,7 +77,7 @@ RESTORE_EXECUTE = """SELECT format('GRANT EXECUTE ON FUNCTION %s TO {emitter}', 
 WHERE pronamespace = CAST('{schema}' AS regnamespace) AND proname IN ('emit_event', 'subject_of') \\gexec"""
 
 
-async def lacks(session: "asyncpg.Connection[Any]", service: str, application_role: str) -> list[str]:
+async def lacks(session: asyncpg.Connection[Any], service: str, application_role: str) -> list[str]:
     """Return the missing roles, tables and privileges. Unlike `obstacles`, running `script` is the remedy for these."""
     found = [row[0] for row in await session.fetch(PROBLEMS, sidecar_schema(service), application_role)]
     for table, privilege in sidecar_grants.needed(service):
@@ -88,7 +88,7 @@ async def lacks(session: "asyncpg.Connection[Any]", service: str, application_ro
     return list(dict.fromkeys(found))
 
 
-async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str) -> list[str]:
+async def obstacles(session: asyncpg.Connection[Any], service: str, role: str) -> list[str]:
     """Return the problems that `script` does not repair, because only the application's owners may change that."""
     found = [ALL_TABLES_ADVICE] if await session.fetchval(PUBLISHES_ALL) else []
     for table in application_tables(service):
@@ -98,7 +98,7 @@ async def obstacles(session: "asyncpg.Connection[Any]", service: str, role: str)
     return found
 
 
-async def breaks_dumps(session: "asyncpg.Connection[Any]", service: str, application_role: str) -> bool:
+async def breaks_dumps(session: asyncpg.Connection[Any], service: str, application_role: str) -> bool:
     """Whether pg_dump would fail for the application's role, which should be able to read the schema but cannot."""
     return bool(application_reads(service)) and bool(
         await session.fetchval(UNREADABLE, sidecar_schema(service), application_role)

@@ -18,7 +18,7 @@ ARE_ASYNCHRONOUS = """
 """
 
 
-async def check(primary: "asyncpg.Connection[Any]", server: str) -> list[Finding]:
+async def check(primary: asyncpg.Connection[Any], server: str) -> list[Finding]:
     """Return a failed finding if the primary has standbys, and waits for none. Replication of disks is invisible."""
     sentence = (
         f"{server} has only asynchronous standbys, so a failover loses acknowledged commits: set its"

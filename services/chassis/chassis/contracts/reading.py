@@ -35,7 +35,7 @@ class Reading:
     sources: dict[str, str] = field(default_factory=dict)  # for each field that is read, its path in the JSON
     defaulted: set[str] = field(default_factory=set)  # optional fields that are never written
 
-    def add(self, other: "Reading") -> None:
+    def add(self, other: Reading) -> None:
         self.problems |= other.problems
         self.sources |= other.sources
         self.defaulted |= other.defaulted
@@ -49,10 +49,10 @@ class _Place:
     source: str = ""
     within: tuple[object, ...] = ()  # the enclosing pairs of schemas, to stop the descent into a recursive model
 
-    def member(self, name: str, source: str) -> "_Place":
+    def member(self, name: str, source: str) -> _Place:
         return replace(self, name=f"{self.name}.{name}".lstrip("."), source=f"{self.source}.{source}".lstrip("."))
 
-    def item(self, label: object = "") -> "_Place":
+    def item(self, label: object = "") -> _Place:
         return replace(self, name=f"{self.name}[{label}]", source=f"{self.source}[{label}]")
 
     def problem(self, text: str) -> Reading:

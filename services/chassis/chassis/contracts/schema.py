@@ -14,12 +14,12 @@ class Schema:
     document: Mapping[str, Any]
     raw: Mapping[str, Any]
 
-    def part(self, raw: Mapping[str, Any] | bool | None) -> "Schema":  # noqa: FBT001  JSON schema's `true`
+    def part(self, raw: Mapping[str, Any] | bool | None) -> Schema:  # noqa: FBT001  JSON schema's `true`
         """Wrap another schema of the same document. `True` and `None` allow any value."""
         return Schema(self.document, raw if isinstance(raw, Mapping) else {})
 
     @cached_property
-    def variants(self) -> list["Schema"]:
+    def variants(self) -> list[Schema]:
         """The alternatives of `anyOf` or `oneOf`, with references resolved and `allOf` merged."""
         raw = dict(self.raw)
         if "$ref" in raw:
@@ -48,7 +48,7 @@ class Schema:
         return [self.raw["const"]] if "const" in self.raw else self.raw.get("enum")
 
     @property
-    def properties(self) -> dict[str, "Schema"]:
+    def properties(self) -> dict[str, Schema]:
         return {name: Schema(self.document, raw) for name, raw in self.raw.get("properties", {}).items()}
 
     @property
@@ -56,7 +56,7 @@ class Schema:
         return {*self.raw.get("required", ())}
 
     @property
-    def items(self) -> "Schema | None":
+    def items(self) -> Schema | None:
         return Schema(self.document, self.raw["items"]) if "items" in self.raw else None
 
 

@@ -55,7 +55,7 @@ class Snapshot:
             payloads = {name: Payload(**each) for name, each in raw["payloads"].items()}
             optional = {key: dict(raw.get(key, {})) for key in OPTIONAL}
             return cls(raw["services"], payloads, raw["accepted"], raw["known"], **optional)
-        except (ValueError, LookupError, TypeError, AttributeError):
+        except ValueError, LookupError, TypeError, AttributeError:
             return None
 
     @property
@@ -81,7 +81,7 @@ class Snapshot:
         """Serialize as JSON, with one schema per line."""
         return _indent({key: value for key, value in asdict(self).items() if value or key not in OPTIONAL}, 0) + "\n"
 
-    def with_history(self, others: Iterable["Snapshot"]) -> Self:
+    def with_history(self, others: Iterable[Snapshot]) -> Self:
         """Return a copy in which each payload's `earlier` also has the schemas that it has in the `others`."""
         payloads = dict(self.payloads)
         for other in others:

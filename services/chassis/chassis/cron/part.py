@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
-from typing import TypeVar, get_args
+from typing import get_args
 
 from chassis.cron.firing import Firing
 from chassis.cron.job import Job, Missed, Work
@@ -10,8 +10,6 @@ from chassis.cron_times import Schedule
 from chassis.data import Database
 from chassis.runtime import Loop, Shared
 from chassis.timers.part import POLL_SECONDS, TimerPart
-
-WorkT = TypeVar("WorkT", bound=Work)
 
 
 class Cron(TimerPart):
@@ -34,7 +32,7 @@ class Cron(TimerPart):
         self._jobs: dict[str, Job] = {}
         self.firing = Firing(self._jobs)
 
-    def job(
+    def job[WorkT: Work](
         self,
         name: str,
         schedule: str,

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property, partial
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID
 
 from sqlalchemy import Row
@@ -27,9 +27,6 @@ from chassis.data.cluster import Clock
 from chassis.data.errors import ClosedError
 from chassis.data.ids import uuid7
 from chassis.data.writes import Write
-
-AggregateT = TypeVar("AggregateT", bound=Aggregate)
-StateT = TypeVar("StateT")
 
 
 @dataclass(frozen=True)
@@ -46,7 +43,7 @@ class Cause:
     time: datetime | None = field(default=None, compare=False)
 
     @classmethod
-    def new(cls, correlation_id: UUID | None = None) -> "Cause":
+    def new(cls, correlation_id: UUID | None = None) -> Cause:
         """Return the cause for a request or a timer, with a new correlation id unless one is given."""
         return cls(correlation_id or uuid7())
 
@@ -113,7 +110,7 @@ class Changes(ABC):
     def is_ending(self) -> bool:
         """Whether no more of the service's code runs before the commit, so that nothing can undo a write made now."""
 
-    def state(self, kind: type[StateT]) -> StateT:
+    def state[StateT](self, kind: type[StateT]) -> StateT:
         """Return this unit of work's instance of the class `kind`. The first call creates it, without arguments."""
         found: StateT | None = self._state.get(kind)
         if found is None:
@@ -125,17 +122,19 @@ class Changes(ABC):
         """Read rows by primary key, without locks. Returns read-only rows by key, and omits keys without a row."""
 
     @abstractmethod
-    async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
+    async def lock[AggregateT: Aggregate](self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
         """Lock these rows until the commit, in one round trip. The ids are sorted, so two calls cannot deadlock."""
 
     @abstractmethod
-    async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
+    async def locked[AggregateT: Aggregate](self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Lock the row with this id until the commit, and return it. Returns `None` if it does not exist.
 
         The row includes the transaction's changes so far. Assignments to its attributes are written with the commit.
         """
 
-    async def locked_or_draft(self, model: type[AggregateT], id_: UUID, **fields: Any) -> AggregateT:
+    async def locked_or_draft[AggregateT: Aggregate](
+        self, model: type[AggregateT], id_: UUID, **fields: Any
+    ) -> AggregateT:
         """Return the locked row or, if it does not exist, an unsaved draft with these `fields`.
 
         The draft has the partition of the causing event. The draft is saved only by `create`, or by its first
@@ -145,7 +144,7 @@ class Changes(ABC):
         return model(id=id_, partition=self.cause.partition, **fields) if row is None else row
 
     @abstractmethod
-    def create(self, row: AggregateT) -> AggregateT:
+    def create[AggregateT: Aggregate](self, row: AggregateT) -> AggregateT:
         """Add a new aggregate, as SQLAlchemy's `session.add` does, and return it."""
 
     @abstractmethod

@@ -71,7 +71,7 @@ class Cluster:
         return state.timeline >= self.timeline or state.identifier != self.identifier
 
 
-async def query_state(connection: "asyncpg.Connection[Any]", seconds: float) -> State:
+async def query_state(connection: asyncpg.Connection[Any], seconds: float) -> State:
     """Query a node's state. Terminates the connection if the node does not respond in time.
 
     Raises `asyncpg.PostgresError` or `asyncpg.InterfaceError`. The timeouts of asyncpg and asyncio are not used,

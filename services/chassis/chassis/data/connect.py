@@ -102,7 +102,7 @@ class Connector:
         self._connecting = asyncio.Lock()
         self._failed: tuple[float, ConnectError] | None = None
 
-    async def connect(self) -> "asyncpg.Connection[Any]":
+    async def connect(self) -> asyncpg.Connection[Any]:
         """Open a connection to a node of the wanted role.
 
         Raises `NoNodeError` with every node's error, or `AccessDeniedError` if all nodes deny access. An error that
@@ -120,7 +120,7 @@ class Connector:
                 self._failed = time.monotonic(), error
                 raise
 
-    async def _search(self, unused: ExitStack) -> "asyncpg.Connection[Any]":
+    async def _search(self, unused: ExitStack) -> asyncpg.Connection[Any]:
         """Try each node in turn. `unused` closes the fallback connection, also if the search is cancelled."""
         failures: list[str] = []
         errors: list[Exception] = []
@@ -155,12 +155,12 @@ class Connector:
             raise NoNodeError(f"{refusal}, so database {name} cannot be used: {details}") from refusal
         raise NoNodeError(f"no {self.role} for database {name}: {details}")
 
-    async def open(self, node: Node) -> "asyncpg.Connection[Any]":
+    async def open(self, node: Node) -> asyncpg.Connection[Any]:
         """Open a connection to this node, whatever its role. Raises `OSError`, `TimeoutError` or the server's error."""
         refusal = asyncpg.InvalidPasswordError
         return await authenticated(self._settings.password, refusal, partial(self._open, node))
 
-    async def _open(self, node: Node, password: str) -> "asyncpg.Connection[Any]":
+    async def _open(self, node: Node, password: str) -> asyncpg.Connection[Any]:
         server = f"database {node[0]}:{node[1]}"
         pooler = node in self._poolers
         try:
@@ -178,7 +178,7 @@ class Connector:
                 raise refusal(str(error)) from error
             raise
 
-    async def _log_in(self, node: Node, password: str, *, pooler: bool) -> "asyncpg.Connection[Any]":
+    async def _log_in(self, node: Node, password: str, *, pooler: bool) -> asyncpg.Connection[Any]:
         parameters = PLANNER | AT_BREAKPOINTS if breakpoints.expected() else PLANNER
         name = {} if self._settings.serializable is False else {"application_name": SERIALIZABLE_CLIENT}
         try:
@@ -191,7 +191,7 @@ class Connector:
             await _set_planner(connection, self._timeout(node))
         return connection
 
-    async def _connect(self, node: Node, password: str, parameters: dict[str, str]) -> "asyncpg.Connection[Any]":
+    async def _connect(self, node: Node, password: str, parameters: dict[str, str]) -> asyncpg.Connection[Any]:
         host, port = node
         connection: asyncpg.Connection[Any] = await asyncpg.connect(
             host=host,
@@ -211,7 +211,7 @@ class Connector:
     def _timeout(self, node: Node) -> float:
         return PRIMARY_TIMEOUT_SECONDS if node in self.primaries else self.connect_seconds
 
-    async def _mismatch(self, connection: "asyncpg.Connection[Any]", seconds: float) -> str | None:
+    async def _mismatch(self, connection: asyncpg.Connection[Any], seconds: float) -> str | None:
         """Return why this connection cannot be used, or `None` if it can."""
         state = await query_state(connection, seconds)
         if role_of(connection) != self.role:
@@ -234,12 +234,12 @@ class Connector:
             connection.terminate()
         return len(opened)
 
-    def _keep(self, node: Node, connection: "asyncpg.Connection[Any]") -> "asyncpg.Connection[Any]":
+    def _keep(self, node: Node, connection: asyncpg.Connection[Any]) -> asyncpg.Connection[Any]:
         self._opened[node].add(connection)
         return connection
 
 
-async def _set_planner(connection: "asyncpg.Connection[Any]", seconds: float) -> None:
+async def _set_planner(connection: asyncpg.Connection[Any], seconds: float) -> None:
     """Apply the planner's settings, with a timeout: a pooler without a free server connection makes this wait."""
     limit = FairTimer(seconds, connection.terminate)
     try:

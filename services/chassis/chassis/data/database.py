@@ -109,7 +109,7 @@ class Database:
         }
 
     @cached_property
-    def upkeep(self) -> "Database":
+    def upkeep(self) -> Database:
         """A view of this database for the chassis' leases, heartbeats and relay, which must not wait for a connection.
 
         The view uses the reserve pool while the pool `"primary"` is exhausted. The view's `fetch` and `poll` bypass the

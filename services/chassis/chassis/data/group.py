@@ -16,7 +16,7 @@ from uuid import UUID
 from sqlalchemy import Row, TypeDecorator
 
 from chassis.data.aggregate import Aggregate, Base
-from chassis.data.changes import AggregateT, Cause, Changes, Rule
+from chassis.data.changes import Cause, Changes, Rule
 from chassis.data.driver.catalog import Catalog
 from chassis.data.errors import ClosedError, NeedsOwnTransactionError
 from chassis.data.orm.buffer import Buffer
@@ -44,14 +44,14 @@ class Group:
         if running := [read for read in self._reads if read.cancel()]:
             await asyncio.gather(*running, return_exceptions=True)
 
-    def join(self, cause: Cause) -> "Member":
+    def join(self, cause: Cause) -> Member:
         """Return the `Changes` for one more command."""
         member = Member(self, cause, self.transaction.shared)
         member.now = self.transaction.now
         self._members.append(member)
         return member
 
-    async def write(self, members: Sequence["Member"]) -> dict[Changes, Exception]:
+    async def write(self, members: Sequence[Member]) -> dict[Changes, Exception]:
         """Write the members' changes without a commit. Returns the errors of rejected members, which write nothing.
 
         A read may still be running for commands that have timed out. This method first waits for such a read, and
@@ -123,11 +123,11 @@ class Member(Changes):
 
     execute = scalar = scalars = session  # a command that runs alone has these, so they must not fail under load
 
-    async def lock(self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
+    async def lock[AggregateT: Aggregate](self, model: type[AggregateT], ids: Iterable[UUID]) -> None:
         """Make the command rerun alone: members would overwrite each other's changes, and all wait for the lock."""
         raise self.rerun_alone()
 
-    async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
+    async def locked[AggregateT: Aggregate](self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         raise self.rerun_alone()
 
     async def find(self, model: type[Base], keys: Iterable[Any]) -> dict[Any, Row[Any]]:
@@ -141,7 +141,7 @@ class Member(Changes):
             raise self.rerun_alone()
         return await self._group.find(model, wanted)
 
-    def create(self, row: AggregateT) -> AggregateT:
+    def create[AggregateT: Aggregate](self, row: AggregateT) -> AggregateT:
         self._require_open()
         if not (self._buffer.accepts(row) or self._buffer.has(row)):
             raise self.rerun_alone()

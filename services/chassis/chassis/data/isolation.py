@@ -13,7 +13,6 @@ import time
 from collections.abc import Awaitable, Callable, Collection, Hashable, Sequence
 from dataclasses import dataclass
 from itertools import takewhile
-from typing import Generic, TypeVar
 
 from chassis.data.database import retrying, transient, unavailable
 from chassis.data.errors import NeedsOwnTransactionError, is_conflict, lock_timed_out
@@ -25,8 +24,6 @@ ATTEMPTS = 3  # how often a batch is tried if an item meets a transient error, s
 # How often a batch is tried if the error is a conflict with a concurrent change.
 CONFLICT_ATTEMPTS = 6
 
-T = TypeVar("T")
-
 
 @dataclass
 class Progress:
@@ -37,7 +34,7 @@ class Progress:
     position: int | None = None  # the index of the item whose handler has failed
 
 
-class Batcher(Generic[T]):
+class Batcher[T]:
     """Divides items, such as events or timers, into batches. `kind_of` identifies an item's handler."""
 
     alone_seconds = 10.0  # how long items of a kind run unbatched, if the reason may be temporary
@@ -60,8 +57,8 @@ class Batcher(Generic[T]):
         self._alone_until[self._kind_of(item)] = math.inf if lasting else time.monotonic() + self.alone_seconds
 
 
-Commit = Callable[[Sequence[T], Progress], Awaitable[None]]
-SetAside = Callable[[T, Exception], Awaitable[None]]
+type Commit[T] = Callable[[Sequence[T], Progress], Awaitable[None]]
+type SetAside[T] = Callable[[T, Exception], Awaitable[None]]
 
 
 async def run_batch(
@@ -90,7 +87,7 @@ async def run_batch(
     rows.end_batch()
 
 
-async def isolating(
+async def isolating[T](
     items: Sequence[T],
     commit: Commit[T],
     set_aside: SetAside[T],
@@ -134,7 +131,7 @@ async def isolating(
         items = items[split:]
 
 
-async def _try_commit(
+async def _try_commit[T](
     items: Sequence[T], commit: Commit[T], progress: Progress, outage_seconds: float | None
 ) -> Exception | None:
     """Commit the items, with retries. Returns `None`, or an error that an item may have caused. Raises any other."""

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable
 from contextlib import suppress
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Row, bindparam, inspect, select
 from sqlalchemy.exc import NoResultFound
@@ -28,15 +28,13 @@ ONLY_READS = (
     " `find`, or take the transaction of a command, an event or `database.transaction`"
 )
 
-RowT = TypeVar("RowT")
-T = TypeVar("T")
-Read = Callable[["Query"], Awaitable[T]]
+type Read[T] = Callable[[Query], Awaitable[T]]
 
 
 def _of_session(name: str) -> Callable[..., Awaitable[Any]]:
     """Return a `Query` method that forwards to the session's method of this name."""
 
-    async def method(self: "Query", *args: Any, **options: Any) -> Any:
+    async def method(self: Query, *args: Any, **options: Any) -> Any:
         return await self._read(lambda query: getattr(query.expose(), name)(*args, **options))
 
     return method
@@ -69,7 +67,7 @@ class Query:
             self.execute, self.scalar, self.scalars = session.execute, session.scalar, session.scalars
             self.get_one = session.get_one
 
-    async def get(self, model: type[RowT], key: Any, **options: Any) -> RowT | None:
+    async def get[RowT](self, model: type[RowT], key: Any, **options: Any) -> RowT | None:
         """Return the row with this primary key, or `None`. `options` are those of SQLAlchemy's `AsyncSession.get`.
 
         Each call reads the database. A row that is already loaded gets current columns, and keeps its relationships.
@@ -80,7 +78,7 @@ class Query:
         """SQLModel's name for `execute`. Returns scalars for SQLModel's `select` of one model or column."""
         return as_in_sqlmodel(statement, await self.execute(statement, **options))
 
-    async def _get_one(self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
+    async def _get_one[RowT](self, entity: type[RowT], ident: Any, **options: Any) -> RowT:
         """Like `get`, but raises `NoResultFound` if there is no such row."""
         if (row := await self.get(entity, ident, **options)) is None:
             raise NoResultFound(f"there is no {entity.__name__} with this primary key")
@@ -126,12 +124,12 @@ class Query:
             self._driver = None
             await self._session.close()
 
-    async def _read(self, read: Read[T]) -> T:
+    async def _read[T](self, read: Read[T]) -> T:
         # `after_begin` listeners need a transaction to run in, and so does the check of a job's tenant.
         is_plain = not (self._session.sync_session.dispatch.after_begin or current_job.get())
         return await self._run(read if is_plain else partial(Query._in_transaction, read=read))
 
-    async def _in_transaction(self, read: Read[T]) -> T:
+    async def _in_transaction[T](self, read: Read[T]) -> T:
         """Run the read in a transaction. In autocommit mode, a tenant that `after_begin` sets would not last."""
         driver, session = await self._connect(), self._session
         needs_tenant = current_job.get() and (await catalog_of(await session.run_sync(Session.connection))).secured
@@ -150,7 +148,7 @@ class Query:
         await transaction.commit()
         return result
 
-    async def _run(self, read: Read[T]) -> T:
+    async def _run[T](self, read: Read[T]) -> T:
         if not self._released:
             self._reads += 1
             try:
@@ -168,7 +166,7 @@ class Query:
             self._driver = await self._session.run_sync(lambda each: each.connection().connection.driver_connection)
         return self._driver
 
-    async def _get(self, model: type[RowT], key: Any, options: dict[str, Any]) -> RowT | None:
+    async def _get[RowT](self, model: type[RowT], key: Any, options: dict[str, Any]) -> RowT | None:
         mapper: Any = inspect(model)
         session = self._session.sync_session
         is_simple = not options and mapper.is_mapper and is_loadable(mapper.class_) and not self._has_listeners
@@ -192,7 +190,7 @@ class Query:
         attach_loaded(session, row, identity)
         return row
 
-    async def _refresh(self, row: RowT) -> RowT | None:
+    async def _refresh[RowT](self, row: RowT) -> RowT | None:
         """Read the loaded columns again. `Session.refresh` would leave a deleted row's attributes unreadable."""
         state: Any = inspect(row)
         mapper, values = state.mapper, vars(row)

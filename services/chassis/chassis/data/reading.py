@@ -11,7 +11,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from functools import partial
-from typing import Any, Literal, Protocol, TypeVar
+from typing import Any, Literal, Protocol
 from weakref import WeakValueDictionary
 
 from sqlalchemy.ext.asyncio import AsyncSession
@@ -28,7 +28,6 @@ LATE_READS = 4  # the limit on concurrent late reads, so that streams leave the 
 LATE_READS_PER_CALLER = 2
 
 ServedBy = Literal["cache", "replica", "primary"]
-T = TypeVar("T")
 
 
 class Replica(Protocol):
@@ -49,7 +48,7 @@ class Reading:
 
     caller: str | None = None  # the client whose limit of late reads applies; all anonymous clients share one limit
 
-    def __init__(self, reads: "Reads", need: Position, avoid: str | None, deadline: asyncio.Timeout) -> None:
+    def __init__(self, reads: Reads, need: Position, avoid: str | None, deadline: asyncio.Timeout) -> None:
         self.need = need
         self.served_by: ServedBy | None = None
         self._reads = reads
@@ -65,7 +64,7 @@ class Reading:
         """Open a query on the primary, for data that must be current."""
         return self._unconnected(Reading.fresh) if self._late else self._on_primary("primary", "fresh")
 
-    def extend(self, query: Query, opener: "Opener") -> None:
+    def extend(self, query: Query, opener: Opener) -> None:
         """Let a query make late reads after its `async with` block has ended, until `close` is called."""
         query.borrow = partial(self._borrow, opener)
 
@@ -77,7 +76,7 @@ class Reading:
         """Make all further reads raise `RuntimeError`."""
         self._late = self._closed = True
 
-    async def _borrow(self, opener: "Opener", read: Read[T]) -> T:
+    async def _borrow[T](self, opener: Opener, read: Read[T]) -> T:
         if self._closed:
             raise RuntimeError(CLOSED)
 
@@ -88,7 +87,7 @@ class Reading:
         return await self._reads.run_late(self.need, attempt, self.caller)
 
     @asynccontextmanager
-    async def _unconnected(self, opener: "Opener") -> AsyncIterator[Query]:
+    async def _unconnected(self, opener: Opener) -> AsyncIterator[Query]:
         query = Query(AsyncSession())
         await query.release()
         self.extend(query, opener)
@@ -165,7 +164,7 @@ class Reads:
         self._caller_slots = WeakValueDictionary[str | None, asyncio.Semaphore]()
         self._late: set[asyncio.Task[Any]] = set()
 
-    async def run(self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
+    async def run[T](self, need: Position, query: Callable[[Reading], Awaitable[T]]) -> T:
         """Run a query and return its result. After a transient error it is retried as a whole on the primary."""
         commits = self.database.commit_count  # the endpoint may open a transaction of its own
         try:
@@ -175,7 +174,7 @@ class Reads:
                 raise
         return await self.database.retrying(self.database.systemic_seconds)(self._attempt, need, "failed", query)
 
-    async def run_late(self, need: Position, query: Callable[[Reading], Awaitable[T]], caller: str | None) -> T:
+    async def run_late[T](self, need: Position, query: Callable[[Reading], Awaitable[T]], caller: str | None) -> T:
         """Like `run`, for a late read.
 
         The read runs in a separate task, which is cancelled only once. Starlette cancels a stream again at every
@@ -196,12 +195,12 @@ class Reads:
         finally:
             task.cancel()
 
-    def _end_late(self, share: asyncio.Semaphore, task: "asyncio.Task[Any]") -> None:
+    def _end_late(self, share: asyncio.Semaphore, task: asyncio.Task[Any]) -> None:
         self._late.remove(task)
         self._late_slots.release()
         share.release()
 
-    async def _attempt(self, need: Position, avoid: str | None, query: Callable[[Reading], Awaitable[T]]) -> T:
+    async def _attempt[T](self, need: Position, avoid: str | None, query: Callable[[Reading], Awaitable[T]]) -> T:
         deadline = asyncio.timeout(None)
         reading = Reading(self, need, avoid, deadline)
         try:

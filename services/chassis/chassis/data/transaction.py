@@ -14,7 +14,7 @@ from sqlalchemy.util import greenlet_spawn
 
 from chassis.data import row_security
 from chassis.data.aggregate import Aggregate, Base
-from chassis.data.changes import AggregateT, Cause, Changes, Listener
+from chassis.data.changes import Cause, Changes, Listener
 from chassis.data.consistency import Position, written
 from chassis.data.driver.access import Access, DriverAccess
 from chassis.data.errors import DRIVER_ERRORS, NeedsOwnTransactionError, rolled_back
@@ -50,7 +50,7 @@ class Transaction(Changes):
         cause: Cause | None = None,
         *,
         listeners: Iterable[Listener],
-        commits: "set[asyncio.Future[None]]",
+        commits: set[asyncio.Future[None]],
         shared: Mapping[type, object],
     ) -> None:
         self.access = session
@@ -111,7 +111,9 @@ class Transaction(Changes):
             self.rows.require_alone(lasting=False)
         return await self.rows.reader(model, keys)
 
-    async def lock(self, model: type[AggregateT], ids: Iterable[UUID], timeout_seconds: float | None = None) -> None:
+    async def lock[AggregateT: Aggregate](
+        self, model: type[AggregateT], ids: Iterable[UUID], timeout_seconds: float | None = None
+    ) -> None:
         """Lock these rows until the commit, in one round trip. The ids are sorted, so two calls cannot deadlock.
 
         `timeout_seconds` replaces the role's `lock_timeout`, for these locks and all later ones of the transaction.
@@ -119,7 +121,7 @@ class Transaction(Changes):
         self._require_open()
         await self.rows.lock(model, set(ids), timeout_seconds)
 
-    async def locked(self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
+    async def locked[AggregateT: Aggregate](self, model: type[AggregateT], id_: UUID) -> AggregateT | None:
         """Lock the row until the commit, and return it with all changes so far. Returns `None` if it does not exist."""
         self._require_open()
         if not hasattr(model, "id"):
@@ -128,7 +130,7 @@ class Transaction(Changes):
         assert row is None or isinstance(row, model)
         return row
 
-    def create(self, row: AggregateT) -> AggregateT:
+    def create[AggregateT: Aggregate](self, row: AggregateT) -> AggregateT:
         """Add a new aggregate, as `session.add` does."""
         self._require_open()
         self.rows.create(row)

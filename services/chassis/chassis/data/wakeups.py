@@ -36,7 +36,7 @@ class Wakeups:
         self.listeners: list[Callable[[], None]] = []
         self._tried: WeakSet[asyncpg.Connection[Any]] = WeakSet()
 
-    async def listen(self, connection: "asyncpg.Connection[Any]", seconds: float) -> None:
+    async def listen(self, connection: asyncpg.Connection[Any], seconds: float) -> None:
         """Listen on a connection to the primary, unless that was tried before. Terminates it after a timeout."""
         if connection in self._tried:
             return

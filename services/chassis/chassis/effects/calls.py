@@ -152,7 +152,7 @@ class Calls:
             return False
         return lane is not Lane.NEW or not self._dependencies[attempt.kind].failing.includes(attempt)
 
-    async def _call(self, invocation: "Invocation", lane: Lane) -> Any:
+    async def _call(self, invocation: Invocation, lane: Lane) -> Any:
         """Return what the performer's `perform` returns, or raise its error or the guard's."""
         attempt, performer = invocation.attempt, invocation.performer
         dependency, timeout = self._dependencies[attempt.kind], self.timeouts[attempt.kind]
@@ -171,7 +171,7 @@ class Calls:
         timeout.met()
         return outcome
 
-    async def _outlast_thread(self, invocation: "Invocation") -> None:
+    async def _outlast_thread(self, invocation: Invocation) -> None:
         """If a call has timed out in a thread, wait for it. Its outcome counts unless another attempt has begun."""
         if invocation.has_thread:
             self._renewals.end(invocation.attempt)
@@ -263,7 +263,7 @@ def is_blocking(performer: Performer[Any, Any]) -> bool:
     return not inspect.iscoroutinefunction(inspect.unwrap(performer.perform, stop=inspect.iscoroutinefunction))
 
 
-def _cancel_outdated(task: "asyncio.Task[Any] | None", invocation: Invocation) -> None:
+def _cancel_outdated(task: asyncio.Task[Any] | None, invocation: Invocation) -> None:
     """Cancel an outdated call. A call in a thread cannot be cancelled, so it keeps its slot until it returns."""
     if task and not invocation.has_thread:
         get_logger().warning("cancelled the call of an outdated attempt", **invocation.attempt.log_fields)

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC
 from email.utils import parsedate_to_datetime
-from typing import Any, Generic, Self, TypeAlias, TypeVar
+from typing import Any, Self
 
 from pydantic import Field
 
@@ -20,8 +20,6 @@ from chassis.runtime import SettingsGroup
 QUEUED_PER_CALL = 8  # this many calls may queue for each bulkhead slot; any further call releases its lease
 SLOW_SHARE = 0.8  # a call that takes this share of its timeout counts as slow for the circuit breaker
 MAX_RETRY_AFTER_SECONDS = 24 * 3600.0
-EffectT = TypeVar("EffectT", bound=Effect)
-OutcomeT = TypeVar("OutcomeT")
 
 
 class EffectSettings(SettingsGroup):
@@ -86,7 +84,7 @@ def _seconds_of(retry_after: str | None) -> float | None:
 
 
 @dataclass(frozen=True)
-class Unanswered(Generic[OutcomeT]):
+class Unanswered[OutcomeT]:
     """Return it from `Performer.perform` if the dependency has the request, but may respond only after the timeout.
 
     Awaiting `answer` must give the outcome within `seconds`, or raise as `perform` does. Meanwhile the effect stays
@@ -97,7 +95,7 @@ class Unanswered(Generic[OutcomeT]):
     seconds: float
 
 
-class Performer(ABC, Generic[EffectT, OutcomeT]):
+class Performer[EffectT: Effect, OutcomeT](ABC):
     """The handler of one kind of effect: `perform` makes the call, and `apply_outcome` records its outcome.
 
     Performers that call the same dependency must share one `guard`, from `effect_guard()`.
@@ -187,7 +185,7 @@ class Performer(ABC, Generic[EffectT, OutcomeT]):
         raise ParkError(f"{attempt.kind} was given up: implement {type(self).__name__}.give_up, then replay it")
 
 
-Performers: TypeAlias = Sequence[Performer[Any, Any]]
+type Performers = Sequence[Performer[Any, Any]]
 
 
 def effect_guard(name: str, settings: EffectSettings) -> Guard:

@@ -42,7 +42,7 @@ class JsonRequest(Request):
         self._attempted = False
         self._retry: JsonRequest | None = None
 
-    async def attempt(self) -> "JsonRequest":
+    async def attempt(self) -> JsonRequest:
         """Return the request for the next attempt. A retry gets a copy, as attempts may consume or change a request."""
         if not self._attempted:
             self._attempted = True
@@ -51,7 +51,7 @@ class JsonRequest(Request):
         self._retry = self.copy()
         return self._retry
 
-    def copy(self) -> "JsonRequest":
+    def copy(self) -> JsonRequest:
         other = JsonRequest(self.scope, self.receive, self.spool)
         other.parameters = self.parameters
         return other
@@ -60,7 +60,7 @@ class JsonRequest(Request):
     def query_params(self) -> QueryParams:
         return super().query_params if self.parameters is None else self.parameters
 
-    def stream(self) -> AsyncGenerator[bytes, None]:
+    def stream(self) -> AsyncGenerator[bytes]:
         return self.spool.stream()
 
     async def body(self) -> bytes:

@@ -11,7 +11,7 @@ from chassis.data import Query, Transaction
 def _of_transaction(name: str) -> Callable[..., Awaitable[Any]]:
     """Return a method that forwards to this attribute path of the command's transaction."""
 
-    async def method(self: "CommandQuery", *args: Any, **options: Any) -> Any:
+    async def method(self: CommandQuery, *args: Any, **options: Any) -> Any:
         async with self._busy:  # serialize reads, because a `Query` allows concurrent ones and a transaction does not
             return await attrgetter(name)(self._transaction)(*args, **options)
 

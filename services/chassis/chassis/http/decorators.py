@@ -1,21 +1,23 @@
 """`@idempotent` and `@anonymous`. They only mark an endpoint; `ServiceRoute` acts on the marks."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar, overload
+from typing import Any, overload
 
 from chassis.http.idempotency import MEANING
 
 KEYED = "__keyed__"
 ANONYMOUS = "__anonymous__"
 
-EndpointT = TypeVar("EndpointT", bound=Callable[..., Any])
-
 
 @overload
-def idempotent(endpoint: EndpointT) -> EndpointT: ...
+def idempotent[EndpointT: Callable[..., Any]](endpoint: EndpointT) -> EndpointT: ...
 @overload
-def idempotent(*, meaning: Callable[[str], str] | None = None) -> Callable[[EndpointT], EndpointT]: ...
-def idempotent(endpoint: EndpointT | None = None, *, meaning: Callable[[str], str] | None = None) -> Any:
+def idempotent[EndpointT: Callable[..., Any]](
+    *, meaning: Callable[[str], str] | None = None
+) -> Callable[[EndpointT], EndpointT]: ...
+def idempotent[EndpointT: Callable[..., Any]](
+    endpoint: EndpointT | None = None, *, meaning: Callable[[str], str] | None = None
+) -> Any:
     """Decorate a command so that it requires the header `Idempotency-Key`, and takes effect once for each key.
 
     Put this decorator below the router's decorator. A retry gets the stored response. The same key with another path,
@@ -37,7 +39,7 @@ def idempotent(endpoint: EndpointT | None = None, *, meaning: Callable[[str], st
     return mark if endpoint is None else mark(endpoint)
 
 
-def anonymous(endpoint: EndpointT) -> EndpointT:
+def anonymous[EndpointT: Callable[..., Any]](endpoint: EndpointT) -> EndpointT:
     """Decorate an endpoint that needs no bearer token. Put it below the router's decorator.
 
     The endpoint has no caller, so it cannot use `idempotent()`, `CallerId` or scopes. `Http` accepts a route of a plain

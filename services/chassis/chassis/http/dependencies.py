@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 from uuid import UUID
 
 from fastapi import Depends, Request
@@ -23,8 +23,6 @@ FUNCTION_STACK, REQUEST_STACK = "fastapi_function_astack", "fastapi_inner_astack
 OUTER_STACK = "fastapi_middleware_astack"  # this stack closes last, after the exception handlers
 REJECTS_WRITES = "quicksand.rejects_writes"  # set in the scope of a query that is not a GET
 
-T = TypeVar("T")
-
 
 def shared_of(request: Request) -> Shared:
     shared: Shared = request.app.state.shared
@@ -41,7 +39,7 @@ class SharedObject:
         return shared_of(request).get(self.kind)
 
 
-def provided(kind: type[T]) -> Any:
+def provided[T](kind: type[T]) -> Any:
     """Return a FastAPI dependency for the service's object of this type, such as its settings or a client.
 
     Declare the parameter as `settings: Annotated[Settings, provided(Settings)]`. If the service's registry of objects

@@ -96,7 +96,7 @@ class Key:
     @classmethod
     async def of(
         cls, request: Request, caller: str, command_id: UUID, query: str | None = None, tenant: str | None = None
-    ) -> "Key":
+    ) -> Key:
         """Return the request's key. Raises `ProblemError` (400) if the header is missing, repeated or too long.
 
         `query` has the request's parameters in canonical form, if its route takes any.
@@ -118,7 +118,7 @@ class Key:
         return self.caller, self.route, self.key
 
     @property
-    def qualified(self) -> "Key":
+    def qualified(self) -> Key:
         """The key with its tenant appended. No client can forge such a key, as a header cannot contain a line break."""
         return replace(self, key=f"{self.key}\n{self.tenant}")
 

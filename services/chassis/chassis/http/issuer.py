@@ -122,7 +122,7 @@ class Issuer:
         try:
             document = json.loads(body)
             issuer, keys_url = str(document["issuer"]), str(document["jwks_uri"])
-        except (ValueError, LookupError, TypeError, RecursionError):
+        except ValueError, LookupError, TypeError, RecursionError:
             raise IssuerError(f"{url} is no discovery document with `issuer` and `jwks_uri`") from None
         if issuer != self.url:
             raise IssuerError(f"{url} names the issuer '{shortened(issuer)}': QS_TOKEN_ISSUER must be exactly the same")

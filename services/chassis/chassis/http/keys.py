@@ -165,7 +165,7 @@ def parse(text: str | bytes, algorithms: Sequence[str]) -> Keys:
     """
     try:
         documents = [each for each in json.loads(text)["keys"] if isinstance(each, dict)]
-    except (ValueError, LookupError, TypeError, RecursionError):
+    except ValueError, LookupError, TypeError, RecursionError:
         raise KeySetError('is no JWKS: it must be a JSON object with a list "keys"') from None
     if any("d" in document for document in documents):
         raise KeySetError("holds a private key; services get public keys only")
@@ -187,6 +187,6 @@ def _usable(document: dict[str, Any], algorithms: Sequence[str]) -> jwt.PyJWK | 
         if not (fitting and verifies and isinstance(document.get("kid"), str)):
             return None
         key = jwt.PyJWK(document, fitting[0])
-    except (jwt.PyJWTError, ValueError, LookupError, TypeError, AttributeError):
+    except jwt.PyJWTError, ValueError, LookupError, TypeError, AttributeError:
         return None
     return None if key.Algorithm.check_key_length(key.key) else key

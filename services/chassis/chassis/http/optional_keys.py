@@ -12,7 +12,7 @@ import hashlib
 import json
 import os
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from cryptography.exceptions import InvalidTag
@@ -38,10 +38,10 @@ class OptionalKey(Key):
     secret: bytes = field(default=b"", repr=False)
 
     @classmethod
-    def hashing(cls, key: Key) -> "OptionalKey":
+    def hashing(cls, key: Key) -> OptionalKey:
         """Hide the key's value. The hash begins with a line break, so that it equals no key of a client."""
         digest = hashlib.sha512(f"{key.caller}\n{key.route}\n{key.key}".encode()).digest()
-        return cls(**vars(key) | {"key": f"\n{digest[:32].hex()}", "secret": digest[32:]})
+        return replace(cls(**vars(key)), key=f"\n{digest[:32].hex()}", secret=digest[32:])
 
     async def replay(self, database: Database) -> Response | None:
         """Return the stored response, if there is one. Raises `ProblemError` (422) if it is another request's."""
@@ -90,7 +90,7 @@ class OptionalKey(Key):
     def unpack(self, row: Row[Any]) -> Response:
         try:
             plain = AESGCM(self.secret).decrypt(row.body[:NONCE_BYTES], row.body[NONCE_BYTES:], None)
-        except (InvalidTag, ValueError):  # it was not stored, or an erasure has removed it
+        except InvalidTag, ValueError:  # it was not stored, or an erasure has removed it
             return problem(409, NOT_REPLAYED)
         headers, _, body = plain.partition(b"\n")
         return Response(body, row.status, json.loads(headers))

@@ -60,7 +60,7 @@ class Spool:
             self.content = bytes(buffer)
         vars(self._request)["stream"] = self.stream  # lets exception handlers reread the body from the original request
 
-    async def stream(self) -> AsyncGenerator[bytes, None]:
+    async def stream(self) -> AsyncGenerator[bytes]:
         """Yield the body as Starlette's `Request.stream` does. It can be called more than once."""
         await self.fill()
         async for chunk in self:

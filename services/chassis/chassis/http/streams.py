@@ -53,12 +53,12 @@ class Streams:
             return problem(503, "too many streams are open; try again", headers={**LATER, "X-Unavailable": "streams"})
         return None
 
-    def add(self, stream: "Stream") -> None:
+    def add(self, stream: Stream) -> None:
         self._open.add(stream)
         self._callers[stream.caller] += 1
         metrics.STREAMS_ACTIVE.inc()
 
-    def discard(self, stream: "Stream") -> None:
+    def discard(self, stream: Stream) -> None:
         if stream in self._open:
             self._open.remove(stream)
             self._callers -= Counter([stream.caller])

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import cache, cached_property
-from typing import Any, ClassVar, Self, TypeVar
+from typing import Any, ClassVar, Self
 from uuid import UUID
 
 from pydantic import BaseModel, Field, ValidationError, create_model, field_validator
@@ -59,9 +59,6 @@ class Event(BaseModel):
             if name not in others and not (info.validation_alias and others.keys() & read_keys(name, info)):
                 fields[name] = getattr(aggregate, name)
         return cls.model_validate(fields, by_name=True)
-
-
-EventT = TypeVar("EventT", bound=Event)
 
 
 class Envelope(BaseModel):
@@ -113,7 +110,7 @@ class Envelope(BaseModel):
         return f"p{self.partition:02d}.{self.type}"
 
 
-def read(envelope: Envelope, event_type: type[EventT]) -> EventT:
+def read[EventT: Event](envelope: Envelope, event_type: type[EventT]) -> EventT:
     """Parse the envelope's data as the consumer's copy of the event. Raises `MalformedEventError`."""
     try:
         return parse(event_type, {**envelope.data, "subject": envelope.subject})

@@ -9,7 +9,7 @@ import asyncio
 import contextlib
 from collections.abc import Awaitable, Coroutine, Iterator
 from functools import partial
-from typing import Any, ClassVar, Self, TypeVar
+from typing import Any, ClassVar, Self
 
 from aio_pika.abc import AbstractChannel
 from aio_pika.connection import make_url
@@ -25,7 +25,6 @@ ANSWER_SECONDS = 5.0  # the timeout for connecting, and for each response
 CLOSE_SECONDS = 1.0  # the timeout for a clean close
 BROKER_ERRORS = CONNECTION_EXCEPTIONS  # raised while the broker is unavailable; includes timeouts
 REASONS = ("unreachable", "closed", "channel", "cancelled", "unanswered", "blocked")
-T = TypeVar("T")
 
 
 class BrokerSettings(TlsSettings):
@@ -176,7 +175,7 @@ class Link:
             await self._connection.abort()
 
 
-async def bounded(seconds: float, action: Awaitable[T]) -> T:
+async def bounded[T](seconds: float, action: Awaitable[T]) -> T:
     """Await the action. Raises `TimeoutError` after `seconds`, and `ConnectionError` if the library cancels it.
 
     The action runs in its own task. aio-pika cancels tasks that wait for a stuck connection, and the cleanup of such a
@@ -218,7 +217,7 @@ async def _wait_for_first(seconds: float, *actions: Coroutine[Any, Any, Any]) ->
             task.cancel()
 
 
-def _retrieve(task: "asyncio.Future[Any]") -> None:
+def _retrieve(task: asyncio.Future[Any]) -> None:
     """Mark the exception as retrieved, because the caller may no longer wait."""
     if not task.cancelled():
         task.exception()

@@ -15,7 +15,7 @@ from decimal import Decimal
 from enum import Enum
 from functools import cache
 from types import NoneType, UnionType
-from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
+from typing import Annotated, Any, Literal, Union, get_args, get_origin
 from uuid import UUID
 
 import pydantic
@@ -34,7 +34,6 @@ SEQUENCES = (list, tuple, deque)
 NUL = re.compile(r"(?<!\\)(?:\\\\)*\\u0000")
 STRING_OR_LARGE_FLOAT = re.compile(r'"(?:[^"\\]++|\\.)*+"|(\d[\d.]*+e\+?\d+)')
 
-ModelT = TypeVar("ModelT", bound=BaseModel)
 Check = Callable[[Any], bool]
 
 
@@ -80,7 +79,7 @@ def dump(payload: BaseModel) -> str:
     return text
 
 
-def parse(model: type[ModelT], data: str | dict[str, Any]) -> ModelT:
+def parse[ModelT: BaseModel](model: type[ModelT], data: str | dict[str, Any]) -> ModelT:
     """Read a payload from JSON, given as text or as a dict. Raises `ValidationError`."""
     try:
         if isinstance(data, str):

@@ -80,7 +80,7 @@ class Connection(aio_pika.Connection):
         self.transport = None
         await self.close()  # only marks the connection as closed, so that aio-pika's finalizer starts no task
 
-    async def _report_close(self, closing: "asyncio.Future[Any]") -> None:
+    async def _report_close(self, closing: asyncio.Future[Any]) -> None:
         self.connected.clear()
         await self.close_callbacks(None if closing.cancelled() else closing.exception())
 

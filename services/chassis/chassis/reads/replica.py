@@ -9,7 +9,7 @@ import asyncio
 import math
 import time
 from collections.abc import Coroutine
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import Row, text
 
@@ -22,8 +22,6 @@ from chassis.reads import metrics
 from chassis.runtime import Loop, Looping, Shared
 from chassis.telemetry import get_logger
 from chassis.telemetry.metrics import preset
-
-T = TypeVar("T")
 
 BEAT_SECONDS = 1.0
 TIMEOUT_SECONDS = 1.0
@@ -114,7 +112,7 @@ class ReplicaReads(Looping):
         return next(iter(await self._database.fetch(REPLAYED, pool="replica", reset=False)), None)
 
 
-async def _result_or_none(query: Coroutine[Any, Any, T]) -> T | None:
+async def _result_or_none[T](query: Coroutine[Any, Any, T]) -> T | None:
     """Await a query, and return `None` if its node is unavailable or does not respond in time."""
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):

@@ -4,7 +4,6 @@ import asyncio
 import math
 import time
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from tenacity import (
     AsyncRetrying,
@@ -24,7 +23,6 @@ from chassis.telemetry.metrics import preset
 RETRY_SHARE = 0.1  # tokens that each call adds to the retry budget
 RETRY_RESERVE = 10.0  # the budget's initial and maximum tokens, so that a service with few calls can retry, too
 
-T = TypeVar("T")
 Judge = Callable[[Exception], bool]
 RETRY_CAP_SECONDS = 1.0
 # A timeout is not blamed on the dependency if the deadline left the attempt less than this share of its normal time.
@@ -77,7 +75,7 @@ class Guard:
         self._blames = blames
         self._succeeded = metrics.GUARDED_CALLS_TOTAL.labels(name, "ok")
 
-    async def call(self, action: Callable[[], Awaitable[T]]) -> T:
+    async def call[T](self, action: Callable[[], Awaitable[T]]) -> T:
         """Await `action()`, and return its result. Failures are retried as far as the policy and retry budget permit.
 
         Raises the last attempt's error: `RefusedError` (that attempt was not sent), `TimeoutError` (its outcome is
@@ -89,7 +87,7 @@ class Guard:
         self._budget.deposit()
         return await self._retrying()(self._bounded, action, until)
 
-    async def once(
+    async def once[T](
         self,
         action: Callable[[], Awaitable[T]],
         until: float = math.inf,
@@ -138,7 +136,7 @@ class Guard:
         self._succeeded.inc()
         return outcome
 
-    async def _bounded(self, action: Callable[[], Awaitable[T]], until: float) -> T:
+    async def _bounded[T](self, action: Callable[[], Awaitable[T]], until: float) -> T:
         async with self.bulkhead.slot(until):
             return await self.once(action, until)
 

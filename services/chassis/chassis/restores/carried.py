@@ -6,7 +6,7 @@ rows in `chassis_carried` of the recovered database, before that database replac
 # ruff: noqa: S608  the names of tables and columns come from the model, and are quoted
 
 from collections.abc import Awaitable, Callable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from sqlalchemy import Row, Table, TextClause, text
 
@@ -16,8 +16,6 @@ from chassis.data.driver.compiled import DIALECT
 from chassis.data.systemic import systemic
 from chassis.runtime import NotYetError, Part, Shared, Stage
 from chassis.telemetry import get_logger
-
-ModelT = TypeVar("ModelT", bound=Base)
 
 DECLARE = text("INSERT INTO chassis_carried_tables VALUES (:name) ON CONFLICT DO NOTHING")
 # Deletes the rows that have a newer copy, and those that need no write.
@@ -72,7 +70,7 @@ class CarriedOver(Part):
 
     stage = Stage.SCHEDULE
 
-    def __init__(
+    def __init__[ModelT: Base](
         self,
         model: type[ModelT],
         handler: Callable[[ModelT, Transaction], Awaitable[None]] | None = None,

@@ -4,9 +4,7 @@ import decimal
 import types
 from collections.abc import Awaitable, Callable, Generator
 from contextvars import Context, copy_context
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 
 def copy_of(context: Context) -> Context:
@@ -21,7 +19,7 @@ def _copy_decimal_context() -> None:
 
 
 @types.coroutine
-def in_own_context(work: Awaitable[T], context: Context | None = None) -> Generator[Any, Any, T]:
+def in_own_context[T](work: Awaitable[T], context: Context | None = None) -> Generator[Any, Any, T]:
     """Await `work` in `context`, or in a copy of the current context.
 
     The coroutine is driven by hand, because running it as a task would cost two iterations of the event loop.

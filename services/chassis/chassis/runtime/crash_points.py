@@ -41,7 +41,7 @@ class Fault:
         self._passes = passes
 
     @classmethod
-    def parse(cls, text: str) -> "Fault":
+    def parse(cls, text: str) -> Fault:
         """Parse text such as `crash:relay.after_send:3`. Raises `ValueError` that names the valid points."""
         action, _, rest = text.partition(":")
         point, _, passes = rest.partition(":")

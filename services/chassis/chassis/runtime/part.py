@@ -8,12 +8,10 @@ import asyncio
 from collections.abc import Sequence
 from contextvars import Context, copy_context
 from enum import IntEnum
-from typing import Any, ClassVar, TypeVar, cast
+from typing import Any, ClassVar, cast
 
 from chassis.runtime.contexts import copy_of
 from chassis.runtime.loop import Loop
-
-T = TypeVar("T")
 
 
 class Stage(IntEnum):
@@ -61,13 +59,13 @@ class Shared:
         for kind in (type(found), *kinds):
             self._objects[kind] = found
 
-    def get(self, kind: type[T]) -> T:
+    def get[T](self, kind: type[T]) -> T:
         """Return the object of this type. Raises `LookupError` if there is none."""
         if (found := self.find(kind)) is None:
             raise LookupError(f"this service has no {kind.__name__}: add the part that provides it")
         return found
 
-    def find(self, kind: type[T]) -> T | None:
+    def find[T](self, kind: type[T]) -> T | None:
         """Return the object of this type, or `None`."""
         return cast("T | None", self._objects.get(kind))
 

@@ -13,7 +13,7 @@ import os
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import suppress
 from pathlib import Path
-from typing import Any, Literal, Self, TypeVar
+from typing import Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, Field, SecretStr, ValidationError, model_validator
 from pydantic.fields import FieldInfo
@@ -21,7 +21,6 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 
 PREFIX = "QS_"
 DEV_SECRET_MARK = "dev-only-"  # noqa: S105  a mark, not a secret
-T = TypeVar("T")
 
 
 class SettingsError(SystemExit):
@@ -61,7 +60,7 @@ class SecretFile(SecretStr):
         """The secrets that the file has now. A file that cannot be read has none."""
         try:
             text = _read_secret(self._path)
-        except (OSError, UnicodeError):
+        except OSError, UnicodeError:
             return []
         self._secret_value = text or self._secret_value
         return _lines(text)
@@ -82,7 +81,7 @@ def _lines(text: str) -> list[str]:
     return [line for line in map(str.strip, text.splitlines()) if line]
 
 
-async def authenticated(secret: SecretStr, refusal: type[Exception], connect: Callable[[str], Awaitable[T]]) -> T:
+async def authenticated[T](secret: SecretStr, refusal: type[Exception], connect: Callable[[str], Awaitable[T]]) -> T:
     """Connect with the password that the server accepts now. Raises `refusal` if the server accepts none."""
     if not isinstance(secret, SecretFile):
         return await connect(secret.get_secret_value())

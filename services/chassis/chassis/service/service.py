@@ -219,7 +219,7 @@ class Service:
             gc.enable()  # `python -m chassis serve` has turned it off, and each attempt leaves garbage
             await asyncio.sleep(jittered(attempt, 0.1, MAX_BACKOFF_SECONDS))
 
-    async def _stop(self, running: "dict[Part, asyncio.Task[None]]") -> None:
+    async def _stop(self, running: dict[Part, asyncio.Task[None]]) -> None:
         """Stay ready for a moment, then become unready until the edge has noticed, then stop the parts by stage.
 
         SIGINT says that the edge has no successor to find, and that one edge is all there is. Under a debugger the
@@ -255,7 +255,7 @@ async def _close(part: Part, context: Context) -> None:
     await in_own_context(part.close(), context)
 
 
-async def _end(part: Part, running: "asyncio.Task[None]") -> None:
+async def _end(part: Part, running: asyncio.Task[None]) -> None:
     """Stop a part, and cancel its task after the grace period. Another process repeats the unfinished work."""
     await part.stop()
     _, late = await asyncio.wait([running], timeout=part.grace_seconds)

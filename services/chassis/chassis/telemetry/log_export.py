@@ -37,7 +37,7 @@ EXPORTERS = {"opentelemetry", "urllib3", "requests"}
 _exporting: Any = None  # the SDK's `LoggerProvider`
 
 
-def exporter(endpoint: str, session: "Session | None" = None) -> Any:
+def exporter(endpoint: str, session: Session | None = None) -> Any:
     """Create the exporter for this endpoint. `python -m chassis check` passes a `session` that records errors."""
     module = import_module(f"opentelemetry.exporter.otlp.proto.http.{_PRIVATE}log_exporter")
     timeout = None if otel.otlp_variable("LOGS", "TIMEOUT") else TIMEOUT_SECONDS

@@ -41,7 +41,7 @@ def exporters(signal: Signal, *, otlp_by_default: bool) -> list[Any]:
         wanted = OTLP_EXPORTERS.get(protocol, protocol) if name == "otlp" else name
         try:
             found.append(entry_points(group=f"opentelemetry_{signal.lower()}_exporter")[wanted].load()())
-        except (KeyError, ImportError):
+        except KeyError, ImportError:
             advice = f"add its package to the service, or correct {variable} or OTEL_EXPORTER_OTLP_PROTOCOL"
             get_logger().warning(f"the OpenTelemetry exporter '{wanted}' is not installed: {advice}")
         except ValueError as error:
@@ -49,7 +49,7 @@ def exporters(signal: Signal, *, otlp_by_default: bool) -> list[Any]:
     return found
 
 
-def resource(service: str) -> "Resource":
+def resource(service: str) -> Resource:
     """Describe this process, named `service` unless `OTEL_SERVICE_NAME` or `OTEL_RESOURCE_ATTRIBUTES` is set."""
     from opentelemetry.sdk.resources import OTELResourceDetector, Resource  # noqa: PLC0415  slow to import
 

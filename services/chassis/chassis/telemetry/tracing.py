@@ -37,10 +37,10 @@ NOTHING: AbstractContextManager[Any] = nullcontext()
 _tracer: Tracer | None = None
 # The global tracer provider if this module has created it; None if the service has set one.
 _own_tracer_provider: trace.TracerProvider | None = None
-_processors: "list[SpanProcessor]" = []
+_processors: list[SpanProcessor] = []
 
 
-def exporter(endpoint: str, session: "Session | None" = None) -> "OTLPSpanExporter":
+def exporter(endpoint: str, session: Session | None = None) -> OTLPSpanExporter:
     """Create the exporter for this endpoint. `python -m chassis check` passes a `session` that records errors."""
     from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  loaded lazily
 

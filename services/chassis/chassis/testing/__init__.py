@@ -14,7 +14,7 @@ import json
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from types import ModuleType
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 from chassis.data import Changes, Transaction
@@ -43,8 +43,6 @@ __all__ = [
     "requests",
     "uuid7",
 ]
-
-OutcomeT = TypeVar("OutcomeT")
 
 
 def _received(event: Event) -> Envelope:
@@ -78,7 +76,7 @@ def attempt_at(aggregate_id: UUID, *, number: int = 1) -> Attempt:
     return Attempt(uuid7(), "test", aggregate_id, aggregate_id, "{}", 0, uuid7(), None, number=number)
 
 
-async def apply_outcome(
+async def apply_outcome[OutcomeT](
     session: Transaction, performer: Performer[Any, OutcomeT], attempt: Attempt, outcome: OutcomeT
 ) -> None:
     """Apply an effect's outcome as if `Performer.perform` had returned it, without the external call.
@@ -93,7 +91,7 @@ async def apply_outcome(
     await as_new(session, apply)
 
 
-async def fire(transaction: Transaction, timers: "Timers[Any]", *, after: timedelta) -> list[str]:
+async def fire(transaction: Transaction, timers: Timers[Any], *, after: timedelta) -> list[str]:
     """Advance all timers by `after`, and fire up to 100 that are then due. Returns their kinds, in order.
 
     Raises what a handler raises.

@@ -53,7 +53,7 @@ class UnusableError(Exception):
     """The file cannot be loaded. The message names the file and the cause, and says what to do."""
 
 
-async def load(connection: "asyncpg.Connection[Any]", file: Path, service: str) -> None:
+async def load(connection: asyncpg.Connection[Any], file: Path, service: str) -> None:
     """Run the file, and drop the sidecar's own schema if the dump has it. Raises `UnusableError`."""
     sql = _read(file)
     await connection.execute("SET synchronous_commit = off")
@@ -103,7 +103,7 @@ def _statements(sql: str) -> Iterator[tuple[int, str]]:
         yield start, sql[start:]
 
 
-async def _for_known_roles(connection: "asyncpg.Connection[Any]", statement: str) -> str:
+async def _for_known_roles(connection: asyncpg.Connection[Any], statement: str) -> str:
     """Strip the roles that this server lacks from a CREATE POLICY. Returns "" if no role is left."""
     if not (policy := POLICY_ROLES.match(statement)):
         return statement

@@ -86,7 +86,7 @@ def settings_at(address: str, name: str) -> DatabaseSettings:
         hosts = f"{unquote(url.host or '')}:{url.port or 5432}"
         password = SecretStr(url.password or "")
         return DatabaseSettings(hosts=hosts, name=name, user=url.username or "postgres", password=password)
-    except (ArgumentError, ValidationError, ValueError):
+    except ArgumentError, ValidationError, ValueError:
         pytest.fail("TEST_DATABASE_URL must be postgresql://user:password@host:port", pytrace=False)
 
 

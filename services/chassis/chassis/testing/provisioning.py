@@ -59,7 +59,7 @@ class Logins(NamedTuple):
 
 
 @asynccontextmanager
-async def connected(settings: DatabaseSettings, database: str = "") -> "AsyncIterator[asyncpg.Connection[Any]]":
+async def connected(settings: DatabaseSettings, database: str = "") -> AsyncIterator[asyncpg.Connection[Any]]:
     [(host, port)], password = settings.nodes, settings.password.get_secret_value()
     name = database or settings.name
     connection = await asyncpg.connect(host=host, port=port, user=settings.user, password=password, database=name)
@@ -182,5 +182,5 @@ def _login_names(admin: DatabaseSettings) -> list[str]:
     return [f"{kind}_of_{admin.name}" for kind in KINDS]
 
 
-async def _exists(server: "asyncpg.Connection[Any]", role: str) -> bool:
+async def _exists(server: asyncpg.Connection[Any], role: str) -> bool:
     return bool(await server.fetchval("SELECT to_regrole(quote_ident($1)) IS NOT NULL", role))

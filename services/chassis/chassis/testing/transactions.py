@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import SecretStr
 from sqlalchemy import NullPool, event
@@ -15,8 +15,6 @@ from chassis.data import Database, DatabaseSettings, Transaction
 from chassis.data.driver.access import PROBE, failed_connections
 from chassis.data.driver.compiled import dump_json
 from chassis.runtime.contexts import in_own_context
-
-T = TypeVar("T")
 
 
 class UndoCommits:
@@ -52,7 +50,7 @@ class NestedDatabase(Database):
         self.spare_engine = None  # open no second connection, because it could not see the test's uncommitted rows
 
     @classmethod
-    async def inside(cls, transaction: Transaction) -> "NestedDatabase":
+    async def inside(cls, transaction: Transaction) -> NestedDatabase:
         await transaction.prepare()
         # A dummy query, which sends the deferred BEGIN and any deferred SAVEPOINT.
         await transaction.rows.access.fetch(PROBE, {})
@@ -86,7 +84,7 @@ async def without_commits(database: Database) -> AsyncIterator[Database]:
         await outer.rollback()
 
 
-async def as_new(transaction: Transaction, handler: Callable[[], Awaitable[T]]) -> T:
+async def as_new[T](transaction: Transaction, handler: Callable[[], Awaitable[T]]) -> T:
     """Run a handler inside `transaction`, but as if in a new one: with reloaded rows and its own context variables."""
 
     async def run() -> T:

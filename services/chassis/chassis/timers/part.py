@@ -1,12 +1,11 @@
 """`Timers`, the component (`Part`) of a service that registers timer handlers and calls them."""
 
 from collections.abc import Awaitable, Callable, Collection
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from sqlalchemy import text
 
-from chassis.data import Changes, Database, Transaction
-from chassis.data.changes import AggregateT
+from chassis.data import Aggregate, Changes, Database, Transaction
 from chassis.runtime import Loop, Looping, Shared, Stage
 from chassis.timers import metrics
 from chassis.timers.firing import Firing, Setup
@@ -22,8 +21,7 @@ OVERDUE = text("""
     SELECT greatest(0, extract(epoch FROM now() - min(due_at))) FROM timers HAVING min(due_at) IS NOT NULL
 """)
 
-TimerT = TypeVar("TimerT", bound=Timer)
-Handler = Callable[[TimerT, AggregateT, Transaction], Awaitable[None]]
+type Handler[TimerT: Timer, AggregateT: Aggregate] = Callable[[TimerT, AggregateT, Transaction], Awaitable[None]]
 
 
 class Kinds(set[str]):
@@ -55,7 +53,7 @@ class TimerPart(Looping):
         metrics.TIMERS_OVERDUE.set(rows[0][0] if rows else 0)
 
 
-class Timers(TimerPart, Generic[AggregateT]):
+class Timers[AggregateT: Aggregate](TimerPart):
     """The part that runs the timer handlers of one model. A timer fires as soon as it is due.
 
     It may be a second late if a running script has scheduled it, or an instance that has stopped since.
@@ -74,7 +72,9 @@ class Timers(TimerPart, Generic[AggregateT]):
         self._aggregate = aggregate
         self.firing = Firing(aggregate, self._handlers, timeout_seconds, setup)
 
-    def on(self, timer: type[TimerT]) -> Callable[[Handler[TimerT, AggregateT]], Handler[TimerT, AggregateT]]:
+    def on[TimerT: Timer](
+        self, timer: type[TimerT]
+    ) -> Callable[[Handler[TimerT, AggregateT]], Handler[TimerT, AggregateT]]:
         """Register the decorated function as the handler of this timer. The handler's changes commit exactly once.
 
         The handler takes the timer, the locked row, and `Changes` or a `Transaction`. Raises `ValueError` if the kind

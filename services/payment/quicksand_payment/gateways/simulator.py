@@ -6,7 +6,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Mapping
 from datetime import date
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 from uuid import UUID
 
 import aiohttp
@@ -18,8 +18,6 @@ from chassis.webhooks import Delivery, StandardSender
 from quicksand_payment.gateways.interface import Charge, Dispute, Gateway, LedgerEntry, RejectedError, same_charge
 
 PAGE = 1000
-
-ResponseT = TypeVar("ResponseT", bound=BaseModel)
 
 
 class LedgerPage(BaseModel):
@@ -124,14 +122,14 @@ class Provider(Gateway):
     async def save_card(self, key: UUID, body: dict[str, Any], id_: str | None = None) -> Charge:
         return await self.charge(key, body, id_)
 
-    async def _read(self, model: type[ResponseT], path: str) -> ResponseT:
+    async def _read[ResponseT: BaseModel](self, model: type[ResponseT], path: str) -> ResponseT:
         try:
             async with asyncio.timeout(self.read_seconds):
                 return await self._request(model, "GET", path)
         except TimeoutError as error:
             raise RetryableError(f"the provider did not respond within {self.read_seconds:g} s") from error
 
-    async def _request(
+    async def _request[ResponseT: BaseModel](
         self,
         model: type[ResponseT],
         method: str,

@@ -25,7 +25,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, date, datetime, time, timedelta
 from fractions import Fraction
 from functools import partial
-from typing import Any, Literal, Self, TypeVar
+from typing import Any, Literal, Self
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 import aiohttp
@@ -60,7 +60,6 @@ from quicksand_payment.gateways.interface import (
 )
 from quicksand_payment.settings import StripeSettings
 
-T = TypeVar("T")
 Move = PaymentIntent | Refund | stripe.Dispute
 
 # With the service's noun, the metadata key for the subject on our intents and refunds. Stripe copies it to charges.
@@ -114,7 +113,7 @@ class StripeSender(Sender):
         header = headers.get("stripe-signature", "")
         try:
             stripe.WebhookSignature.verify_header(body, header, secret, tolerance_seconds)
-        except (stripe.SignatureVerificationError, UnicodeError, TypeError):  # a non-ASCII header raises TypeError
+        except stripe.SignatureVerificationError, UnicodeError, TypeError:  # a non-ASCII header raises TypeError
             # Hide the library's message, which can quote the end of the secret.
             raise SignatureError("the header Stripe-Signature is missing, wrong or too old") from None
         signed_at = next(int(item.split("=")[1]) for item in header.split(",") if item.startswith("t="))
@@ -520,7 +519,7 @@ class StripeGateway(Gateway):
         return LedgerEntry(key=str(subject), kind=kind, amount_cents=cents, currency=currency, at=at, part=part)
 
 
-async def _post(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T:
+async def _post[T](key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T:
     """Send a request that may safely run twice. If Stripe only replays an error for `key`, use a random key."""
     with suppress(ConflictError):
         if (result := await _post_once(key, send)) is not None:
@@ -529,7 +528,7 @@ async def _post(key: str, send: Callable[[RequestOptions], Awaitable[T]]) -> T:
         return await send({})
 
 
-async def _post_once(
+async def _post_once[T](
     key: str, send: Callable[[RequestOptions], Awaitable[T]], *, may_run_twice: bool = True
 ) -> T | None:
     """Send a request under an idempotency key. Raises `ConflictError` if the key was used with other parameters.

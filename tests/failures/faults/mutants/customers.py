@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TypeVar
 from uuid import UUID
 
 from faults.mutants.mutant import Mutant, Scenario
@@ -33,8 +32,6 @@ CARDS: Mapping[Scenario, str] = {
 
 BUSY, BUSY_SECONDS = (429, 500, 502, 503, 504), 0.5
 HAS_CANCELLATION = "SELECT EXISTS (SELECT FROM inbox WHERE subject = $1 AND type = 'order.cancelled.v1')"
-
-T = TypeVar("T")
 
 
 @dataclass
@@ -209,7 +206,7 @@ async def _insist(ask: Callable[[], Awaitable[Answer]]) -> Answer:
     return await eventually(ask, lambda answer: answer.status not in BUSY, poll_seconds=BUSY_SECONDS)
 
 
-async def all_of(lives: Sequence[Callable[[], Awaitable[T]]], *, at_once: int) -> list[T]:
+async def all_of[T](lives: Sequence[Callable[[], Awaitable[T]]], *, at_once: int) -> list[T]:
     """What each gives; so many at the same time, for a machine of any speed."""
     room = asyncio.Semaphore(at_once)
 

@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from datetime import UTC, datetime
 from email import message_from_bytes, policy
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import text
@@ -21,7 +21,7 @@ from quicksand_email.outcomes import MailAccepted, MailRefused
 SINGLES = Singles()
 Outcome = MailAccepted | MailRefused
 Perform = Callable[[MailSender, SendMail, Attempt], Awaitable[Outcome]]
-Compose: TypeAlias = "Callable[..., Mail]"
+type Compose = Callable[..., Mail]
 COUNT_AN_ATTEMPT = text("UPDATE effects SET attempt = attempt + 1, created_at = :began WHERE id = :id")
 
 

@@ -26,7 +26,7 @@ from web_pages.storefront import Storefront
 
 pytestmark = pytest.mark.long
 
-NODE = "24.11.1"
+NODE = "26.10.0"
 HOLDS = "every invariant holds"
 TEMPLATE = (
     "{0}: order {{{{ order_id }}}} is confirmed\n\n{{{{ money(amount_cents, currency) }}}} for {{{{ order_id }}}}\n"

@@ -48,7 +48,7 @@ def emulation(tmp_path: Path) -> Iterator[None]:
 
 
 def make_base(directory: Path) -> None:
-    """The Python of Debian's next release. The packages are only unpacked, because their scripts would take minutes under QEMU."""
+    """Debian's Python 3.15. The packages are only unpacked, because their scripts would take minutes under QEMU."""
     if not shutil.which("mmdebstrap"):
         run(CHECKOUT, "infra/native/install-packages", "mmdebstrap")
     sources = subprocess.check_output([CHECKOUT / "infra/offline/debian", "sources", "forky"])

@@ -20,7 +20,7 @@ OFFERED = "http://127.0.0.1:9090/api/v1/query?query=count(loadtest_requests_offe
 
 
 @pytest.fixture
-def ui(project: ComposeStack) -> "object":
+def ui(project: ComposeStack) -> object:
     """The web UI's address, with two workers behind it."""
     done = compose(project, *PROFILE, "up", "--detach", "--wait", "--build", "--scale", "loadtest-worker=2")
     assert done.returncode == 0, done.stderr

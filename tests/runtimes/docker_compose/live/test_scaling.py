@@ -28,7 +28,7 @@ METRICS = r"exec 3<>/dev/tcp/127.0.0.1/8404; printf 'GET /metrics HTTP/1.0\r\n\r
 
 
 @pytest.fixture
-def three(project: ComposeStack) -> "object":
+def three(project: ComposeStack) -> object:
     """Inside, the order service has three replicas."""
     done = compose(project, "up", "--detach", "--wait", "--no-recreate", "--scale", "order=3")
     assert done.returncode == 0, done.stderr

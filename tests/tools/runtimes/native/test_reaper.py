@@ -28,7 +28,7 @@ def start(directory: Path) -> Iterator[Start]:
     patroni = f"(cd {directory} && setsid ./postgres 600 &); exec sleep 600"
     started: list[subprocess.Popen[bytes]] = []
 
-    def start() -> "subprocess.Popen[bytes]":
+    def start() -> subprocess.Popen[bytes]:
         words = [sys.executable, reaper.__file__, str(directory), "/bin/sh", "-c", patroni]
         started.append(subprocess.Popen(words))
         assert until(lambda: bool(servers := reaper.left_in(directory)) and serves(started[-1].pid, servers), 10, 0.01)

@@ -48,7 +48,7 @@ class Recipe:
     @classmethod
     def all(cls) -> dict[str, Self]:
         files = {file.parents[1].name: toml_file.load(file) for file in sorted(KIT.glob(f"services/*/{FILE}"))}
-        return {name: cls(name, **fields | {"copy": Copy(**fields["copy"])}) for name, fields in files.items()}
+        return {name: cls(name, copy=Copy(**fields.pop("copy")), **fields) for name, fields in files.items()}
 
     @classmethod
     def load(cls, name: str) -> Self:

@@ -32,7 +32,7 @@ class Api:
     timeout_seconds: float = 3  # less than Prometheus' scrape timeout
 
     @classmethod
-    def of_pod(cls) -> "Api":
+    def of_pod(cls) -> Api:
         """The API that the kubelet has announced to this pod. Raises `StackError` outside a pod."""
         host, port = (os.environ.get(f"KUBERNETES_SERVICE_{part}", "") for part in ("HOST", "PORT"))
         if not (host and port.isdigit()):

@@ -144,7 +144,7 @@ def _loaded(node: str) -> dict[str, str]:
     """Return Docker's id for each image name on the node, from images.json, since containerd's ids can differ."""
     try:
         recorded = json.loads((directory(node) / "images.json").read_text())
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return {}
     return {name: recorded[name] for name in containerd.references(node) if name in recorded}
 

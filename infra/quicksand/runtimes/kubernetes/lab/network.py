@@ -6,7 +6,6 @@ machines. Neighbour entries are permanent, because a failed ARP lookup would rep
 """
 
 import json
-import os
 from collections.abc import Iterable
 from pathlib import Path
 

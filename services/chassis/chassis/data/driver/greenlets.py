@@ -6,13 +6,11 @@ transaction takes about 15 % more CPU time in this process.
 
 from collections.abc import Callable
 from threading import current_thread, main_thread
-from typing import Any, NoReturn, TypeVar
+from typing import Any, NoReturn
 
 from greenlet import getcurrent, greenlet
 
 MAX_IDLE = 16
-
-T = TypeVar("T")
 
 
 class _Worker(greenlet):  # type: ignore[misc]  # untyped library
@@ -36,7 +34,7 @@ class _Worker(greenlet):  # type: ignore[misc]  # untyped library
 _idle: list[_Worker] = []
 
 
-async def call_sync(call: Callable[[], T]) -> T:
+async def call_sync[T](call: Callable[[], T]) -> T:
     """Return the result of `call()`, which runs with the caller's context variables, and may use `await_only`."""
     caller = getcurrent()
     reuses = caller.parent is None and current_thread() is main_thread()

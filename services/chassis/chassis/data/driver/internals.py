@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from itertools import pairwise
 from types import SimpleNamespace
-from typing import Any, ClassVar, NoReturn, TypeVar
+from typing import Any, ClassVar, NoReturn
 
 import asyncpg
 import sqlalchemy
@@ -21,7 +21,6 @@ FIRST_OWN_OID = 16_384  # types with a lower OID are built in, and the same in e
 # The Postgres function that waits for the standby; unlike messages, this name is never translated.
 STANDBY_WAIT = "SyncRepWaitForLSN"
 
-T = TypeVar("T")
 Opening = Callable[[Any], Awaitable[str]]  # takes the asyncpg connection, and returns the SQL that begins a transaction
 
 
@@ -178,7 +177,7 @@ def is_executing(record: ConnectionPoolEntry) -> bool:
     return bool(adapter._execute_mutex.locked())
 
 
-async def call_driver(connection: sqlalchemy.Connection, call: Callable[[Any], Awaitable[T]], *, begin: bool) -> T:
+async def call_driver[T](connection: sqlalchemy.Connection, call: Callable[[Any], Awaitable[T]], *, begin: bool) -> T:
     """Call asyncpg directly, with the locking and the errors of SQLAlchemy's cursor. `begin` sends BEGIN if needed."""
     adapter: Any = connection.connection.dbapi_connection
     try:

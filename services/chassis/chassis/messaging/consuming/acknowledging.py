@@ -46,4 +46,4 @@ class Acknowledgements:
         """Send all waiting acknowledgements. Afterwards, channels can be closed without causing a redelivery."""
         async with self._sending:
             latest, self._latest, self._waiting = self._latest, {}, 0
-            await asyncio.gather(*map(Subscription.ack, latest, latest.values()))
+            await asyncio.gather(*map(Subscription.ack, latest, latest.values(), strict=False))

@@ -10,7 +10,7 @@ rest. Its caller, in `processing.py`, commits.
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from operator import attrgetter
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import text
@@ -29,8 +29,7 @@ from chassis.runtime.loop import failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger
 from chassis.telemetry.metrics import OTHER
 
-EventT = TypeVar("EventT", bound=Event)
-Handler = Callable[[EventT, Transaction], Awaitable[None]]
+type Handler[EventT: Event] = Callable[[EventT, Transaction], Awaitable[None]]
 
 NOW = text(f"SELECT now(), {NEW_FIELDS}")
 CREATED_MS = text("SELECT floor(1000 * extract(epoch FROM min(applied_at))) FROM applied_migrations")
@@ -86,7 +85,7 @@ class Consumer:
         self._handlers: dict[str, tuple[type[Event], Handler[Any]]] = {}
         self._skips_history: dict[str, bool] = {}  # by event type
 
-    def on(
+    def on[EventT: Event](
         self, *event_types: type[EventT], skip_history: bool = False
     ) -> Callable[[Handler[EventT]], Handler[EventT]]:
         """Register the decorated function as the handler of these events.

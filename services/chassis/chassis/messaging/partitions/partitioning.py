@@ -85,7 +85,7 @@ def strategy_of(name: str) -> Strategy:
     module, _, function = name.partition(":")
     try:
         found: Strategy = getattr(importlib.import_module(module), function)
-    except (ImportError, AttributeError, ValueError):
+    except ImportError, AttributeError, ValueError:
         raise ValueError(f"'{name}' is none of {', '.join(STRATEGIES)}, and no package.module:function") from None
     return found
 

@@ -51,14 +51,14 @@ class Queues:
         """Consume a partition. If there is no connection now, consuming begins with the next connection."""
         queue = self._contract.queue(partition)
         self._open[partition] = [Subscription(receiver.vhost, queue) for receiver in self._receivers]
-        await asyncio.gather(*map(Receiver.add, self._receivers, self._open[partition]))
+        await asyncio.gather(*map(Receiver.add, self._receivers, self._open[partition], strict=False))
 
     async def close(self, partitions: Collection[int]) -> None:
         """Stop consuming these partitions. Returns after the running batch. The broker requeues the rest."""
         closing = [self._open.pop(partition) for partition in partitions if partition in self._open]
         await self._worker.forget({subscription for each in closing for subscription in each})
         for subscriptions in closing:
-            await asyncio.gather(*map(Receiver.remove, self._receivers, subscriptions))
+            await asyncio.gather(*map(Receiver.remove, self._receivers, subscriptions, strict=False))
 
 
 class Rebalancer:

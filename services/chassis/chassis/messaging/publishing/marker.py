@@ -49,7 +49,7 @@ class Marker:
                 # Try to fetch the marker, because the count is also 0 while the queue's leader is slow or being
                 # elected. `get` waits for the leader, and the message is requeued when the connection closes.
                 message = await bounded(ANSWER_SECONDS, found.get(fail=False, timeout=None))
-            except (ChannelNotFoundEntity, ChannelAccessRefused):
+            except ChannelNotFoundEntity, ChannelAccessRefused:
                 raise self._missing("queue") from None
             return message is not None
 

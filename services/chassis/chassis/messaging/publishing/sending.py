@@ -85,7 +85,7 @@ class Sender:
         if done.broken and len(done.last_turn) == 1:
             self._suspects |= dict.fromkeys(done.last_turn, time.monotonic())
 
-    async def _wait_for_confirms(self, sending: "asyncio.Task[None]", confirm_seconds: float) -> None:
+    async def _wait_for_confirms(self, sending: asyncio.Task[None], confirm_seconds: float) -> None:
         """Wait until all are sent. Raises `TimeoutError` after `confirm_seconds`, and `BlockedError`."""
         ends = time.monotonic() + confirm_seconds
         while (left := ends - time.monotonic()) > 0:

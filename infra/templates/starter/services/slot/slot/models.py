@@ -26,7 +26,7 @@ class Slot(Base):
 
     name: Mapped[str] = mapped_column(primary_key=True)
     free_hours: Mapped[Decimal] = mapped_column(Numeric(3, 2), default=SLOT_HOURS)
-    holds: WriteOnlyMapped["Hold"] = relationship()  # never loaded as a whole: a popular slot has many
+    holds: WriteOnlyMapped[Hold] = relationship()  # never loaded as a whole: a popular slot has many
 
 
 class Hold(Aggregate):
