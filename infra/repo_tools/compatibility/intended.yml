@@ -7,8 +7,8 @@
 "chassis.http: idempotent(alone): Parameter was removed": *deprecated
 "chassis.data: Transaction.committed: Public object was removed": Not in the manual. Group commit is in one module.
 "chassis.data: Query: Base class was removed: [chassis.compat.sessions.FormerQuery] -> []": *deprecated
-? "chassis.data: Transaction: Base class was removed: [chassis.data.changes.Changes, chassis.compat.sessions.FormerSession] -> [chassis.data.changes.Changes]"
-: *deprecated
+"chassis.data: Changes: Base class was removed: [chassis.compat.sessions.FormerChanges] -> []": *deprecated
+"chassis.data: Transaction: Base class was removed: [chassis.compat.sessions.FormerSession] -> []": *deprecated
 "chassis.data: Verdict.RECORD: Public object was removed": It was another name of `IGNORE`.
 "chassis.cron: Cron.job(missed): Parameter default was changed: 'latest' -> None": No job skips a run unless it says so.
 "metric idempotency_unscoped_replays_total is gone": Such a replay is rejected.

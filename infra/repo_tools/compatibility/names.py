@@ -51,6 +51,10 @@ def _affects_programs(old: Path, found: griffe.Breakage) -> bool:
         return False
     if found.kind is griffe.BreakageKind.PARAMETER_REMOVED and isinstance(found.obj, griffe.Function):
         return found.old_value.kind not in VARIADIC & {each.kind for each in found.obj.parameters}
+    if found.kind is griffe.BreakageKind.CLASS_REMOVED_BASE and isinstance(found.obj, griffe.Class):
+        return not (found.obj.type_parameters and found.old_value[0].canonical_path == "typing.Generic")
+    if found.kind is griffe.BreakageKind.OBJECT_CHANGED_KIND and found.new_value is griffe.Kind.TYPE_ALIAS:
+        return False  # it still serves as an annotation
     return found.kind is not griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE
 
 

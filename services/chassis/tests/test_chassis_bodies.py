@@ -24,7 +24,7 @@ READ = {
 UNREADABLE = {
     "Latin-1": (400, {}, CAFE.encode("latin-1"), "the body is not in UTF-8: it has the byte 0xE9 at position 13"),
     "no text": (400, {}, b"\xff\xfe\x00", "the body is not in UTF-8"),
-    "bottomless": (400, {}, b"[" * 50_000, "nested too deeply"),
+    "bottomless": (400, {}, b"[" * 25_000 + b"]" * 25_000, "nested too deeply"),
     "600 arrays deep": (400, {}, b"[" * 600 + b"]" * 600, "nested too deeply: at most 128 levels"),
     "a level too deep": (400, {}, b'{"a":' * 128 + b"[]" + b"}" * 128, "nested too deeply: at most 128 levels"),
     "a declared charset": (

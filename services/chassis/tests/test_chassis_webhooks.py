@@ -318,7 +318,7 @@ async def test_a_signed_body_that_is_malformed_or_foreign_changes_nothing(site: 
         b"": "Expecting value",
         b"\xff\xfe\xfd": "decode",
         b"[]": "indices",
-        b"[" * 60_000: "recursion",
+        b"[" * 60_000: "cannot be accepted",
         b"{}": "it lacks 'type'",
         body_of(type=7): "its type must be",
         body_of(timestamp="2020-01-01T00:00:00"): "no time zone",
