@@ -41,7 +41,7 @@ class Forger:
 
     def by_another_key(self, claims: Claims, kid: str | None = None) -> str:
         """Signed by nobody we know, under the name of a key that we do, unless it is given another."""
-        key = ec.generate_private_key(ec.SECP256R1())
+        key = jwt.Key.load(ec.generate_private_key(ec.SECP256R1()), "ES256")
         return f"Bearer {jwt.encode(self._whole(claims), key, 'ES256', {'kid': kid or self._kid})}"
 
     def with_the_public_key_as_secret(self, claims: Claims) -> str:

@@ -26,6 +26,7 @@ SLOWDOWN = 2  # a budget is for idle cores
 PROVIDED_BY = {
     "debian": "DEBIAN_MIRROR=",
     "micromamba": "setup-micromamba@",
+    "node": "setup-node@",
     "root": "sudo --preserve-env",
 }
 

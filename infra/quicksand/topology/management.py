@@ -85,12 +85,14 @@ class Management:
                 content: bytes = response.read()
                 return content
         except urllib.error.HTTPError as error:
+            with error:
+                content = error.read()
             if error.code == accepted_error:
-                return error.read()
+                return content
             if error.code == 401:
                 raise ManagementError(f"it rejects user '{self.user}' with this password") from None
             kind = _CrashedError if error.code == CRASHED else ManagementError
-            raise kind(f"{method} {target} was rejected with {error.code}: {reason(error.read())}") from None
+            raise kind(f"{method} {target} was rejected with {error.code}: {reason(content)}") from None
         except (OSError, ValueError, http.client.HTTPException) as error:
             raise ManagementError(f"it does not respond ({getattr(error, 'reason', error)})") from None
 

@@ -61,7 +61,7 @@ class ThirdParties:
     def token(self, subject, scope=""):
         now = int(time.time())
         claims = {"iss": ISSUER, "aud": AUDIENCE, "sub": subject, "scope": scope, "iat": now, "exp": now + 600}
-        return jwt.encode(claims, jwt.PyJWK(self._key).key, ALGORITHM, {"kid": self._key["kid"]})
+        return jwt.encode(claims, jwt.PyJWK(self._key), ALGORITHM, {"kid": self._key["kid"]})
 
     def card(self):
         form = "type=card&card[number]=4242424242424242&card[exp_month]=12&card[exp_year]=2090&card[cvc]=123"

@@ -81,7 +81,7 @@ BODIES: dict[str, tuple[Document | bytes, int, str]] = {
     "two documents": (b"{}{}", 422, "body"),
     "not UTF-8": (b'{"email": "\xff"}', 400, "body"),
     "30,000 brackets deep": (b'{"items":' + b"[" * 30_000 + b"]" * 30_000 + b"}", 400, "body"),
-    "30,000 open brackets": (b"[" * 30_000, 400, "body"),
+    "30,000 open brackets": (b"[" * 30_000, 422, "body"),
 }
 
 

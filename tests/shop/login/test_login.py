@@ -48,7 +48,7 @@ async def test_a_wrong_token_gets_401_with_the_cause(identity, shop):
     assert claims["aud"] == API
 
     def signed(algorithm="RS256", secret=key.key, **changes):
-        return jwt.encode(claims | changes, secret, algorithm, {"kid": key.key_id})
+        return jwt.encode(claims | changes, secret and jwt.Key.load(secret, algorithm), algorithm, {"kid": key.key_id})
 
     elsewhere = await identity.log_in("ann", resource="https://other.shop.example")
     wrong = [
@@ -124,7 +124,7 @@ async def test_no_request_fails_while_the_provider_rotates_its_key_and_then_is_d
         await identity.stop()
         before = responses.total()
         # An unknown key makes each instance notice the outage now, and not at its next refresh.
-        unknown = jwt.encode({"iss": identity.url}, jwt.PyJWK(identity.keys[0]).key, "RS256", {"kid": "unknown"})
+        unknown = jwt.encode({"iss": identity.url}, jwt.PyJWK(identity.keys[0]), "RS256", {"kid": "unknown"})
         assert await ask_each_instance(unknown) == {503}
         await asyncio.sleep(OUTAGE_SECONDS)
         assert await without_issuer(stack, session) == instances(stack)
