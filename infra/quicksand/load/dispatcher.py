@@ -84,7 +84,8 @@ class Dispatcher:
         self.ledger.responded(
             Request(call.due, call.name, status, seconds, seconds + call.due - sent, call.visit), result
         )
-        return Response(status, parsed(response.content), response.headers or {}, seconds)
+        content = response.content if response.request_meta["response_length"] else b""  # one that broke off raises
+        return Response(status, parsed(content), response.headers or {}, seconds)
 
     def record(self, exchange: Exchange) -> None:
         self.ledger.recorder.add(exchange.line)

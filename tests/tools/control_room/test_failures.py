@@ -57,10 +57,10 @@ async def test_a_missing_library_is_shown_until_it_is_there_and_logged_once(
     places: Places, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     attempts = tmp_path / "attempts"
-    (tmp_path / "yaml.py").write_text(f"print(end='.', file=open({str(attempts)!r}, 'a')); import not_installed")
+    (tmp_path / "yaml.py").write_text(f"print(end='.', file=open({str(attempts)!r}, 'a')); import xyzzy_plugh")
     monkeypatch.setenv("PYTHONPATH", str(tmp_path))
     monkeypatch.setattr(drills, "RETRY_SECONDS", 0)
-    said = "Listing the drills failed: ModuleNotFoundError: No module named 'not_installed'"
+    said = "Listing the drills failed: ModuleNotFoundError: No module named 'xyzzy_plugh'"
     room = Room(places)
     async with room.open():
         state = await until(room, lambda _: attempts.exists() and len(attempts.read_text()) >= 3)

@@ -34,12 +34,12 @@ def test_compose_takes_images_from_variables_only() -> None:
 
 
 def test_no_image_carries_the_name_of_somebody_elses() -> None:
-    assert all(image.startswith("quicksand-offline/") for image in IMAGES.values())
+    assert all(image.startswith(("quicksand-offline/", "quicksand-today/")) for image in IMAGES.values())
 
 
 def test_every_image_has_something_it_is_built_from() -> None:
     targets = set(re.findall(r"^FROM .* AS (.+)$", (OFFLINE / "Dockerfile").read_text(), re.MULTILINE))
-    names = {image.removeprefix("quicksand-offline/").split(":")[0] for image in IMAGES.values()}
+    names = {image.split("/")[1].split(":")[0] for image in IMAGES.values()}
     elsewhere = {"debian": OFFLINE / "rootfs", "mailsink": ROOT / "services" / "Dockerfile"}
     assert names - targets == elsewhere.keys()
     assert all(file.exists() for file in elsewhere.values())

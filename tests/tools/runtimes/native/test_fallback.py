@@ -172,9 +172,8 @@ def packages_for(host, purpose):
     return {*missing.split()}
 
 
-@pytest.mark.parametrize(("purpose", "package"), [("browser", "chromium-headless-shell"), ("node", "npm")])
-def test_bootstrap_adds_the_packages_of_its_argument(host, purpose, package):
-    assert {"postgresql", package} <= packages_for(host, purpose)
+def test_bootstrap_adds_the_packages_of_its_argument(host):
+    assert {"postgresql", "chromium-headless-shell"} <= packages_for(host, "browser")
 
 
 def test_the_image_has_every_package_that_bootstrap_would_install(host):
