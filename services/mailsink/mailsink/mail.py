@@ -92,7 +92,7 @@ def _decoded(part: Message) -> str:
     payload = part.get_payload(decode=True)
     content = payload if isinstance(payload, bytes) else b""
     try:
-        return safe_text(content.decode(str(part.get_param("charset", "utf-8")), "replace"))
+        return safe_text(content.decode(part.get_content_charset("utf-8"), "replace"))
     except LookupError, ValueError:
         return content.decode("utf-8", "replace")
 

@@ -11,6 +11,7 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
+from chassis.personal import ERASED
 from outside.checkout import copied, run
 from outside.shop import Shop
 from outside.waiting import eventually
@@ -26,6 +27,7 @@ CHAIN = {
     "shipping": ("carrier", "order.confirmed", "shipment.dispatched"),
     "invoicing": ("ledger", "shipment.dispatched", "invoice.issued"),
 }
+IS_ERASED = f"SELECT email = '{ERASED}' FROM orders WHERE customer = 'before'"  # noqa: S608  a constant
 REPUBLISHED = "SELECT lost_at IS NOT NULL AND cursor IS NULL FROM chassis_recovery"
 
 
@@ -105,10 +107,14 @@ async def test_a_third_party_sees_one_key_for_each_action_and_no_order_from_befo
         before_invoicing = await scene.moment()
         await scene.quicksand("start", "invoicing")
         events = await scene.invoiced(2)
+        key = {"Idempotency-Key": "leaver"}
+        await shop.ask("POST", "/erasures", customer="admin", body={"user": "before"}, headers=key)
+        await scene.until("orders", IS_ERASED)
 
         for moment in (before_invoicing, before_shipping):
             await scene.quicksand("restore", "--to", moment, "--in-place", "--confirm", NAME)
             assert await scene.invoiced(2) == events
+            await scene.until("orders", IS_ERASED)
 
         await scene.quicksand("down")
         shutil.rmtree(NativeStack(NAME).layout.data("rabbitmq"))
