@@ -1,6 +1,7 @@
 """A production stack of the last release is upgraded as the manual says, while customers order."""
 
 import json
+import os
 import re
 from concurrent.futures import ThreadPoolExecutor
 from threading import Event
@@ -16,6 +17,8 @@ from quicksand.runtimes.docker import containers
 from released.project import check_out
 
 RELEASE = "9b4beed9"
+BUILD_PYTHON = """. infra/offline/images.env
+DOCKER_BUILDKIT=1 docker build --network=host --target=python --tag="$IMAGE_PYTHON" infra/offline"""
 ORDER = {"items": [{"sku": "concert", "quantity": 1}], "payment_token": "tok_ok", "email": "guest@shop.example"}
 
 
@@ -24,6 +27,8 @@ def host(tmp_path):
     """The release's own checklist, as far as a stack on the simulators needs it."""
     check_out(clone := tmp_path / "quicksand", RELEASE)
     with host_of(clone) as host:
+        if os.environ["IMAGE_SET"] != "official":  # today's offline set has a newer Python
+            host.shell(BUILD_PYTHON)
         host.steps(re.search(r"(?s)```sh\n(.*?)```", (clone / "docs/how-to/production.md").read_text())[1])
         host.shell("quicksand up")
         product = {"name": "Concert", "price_cents": 2500, "stocked": 10_000}
