@@ -82,7 +82,8 @@ def release(version, installer, source):
     """Types that release's `quicksand ..`. It is built in the directory `source`."""
     run(CHECKOUT, "sh", "-c", 'git archive "$1" | tar -x -C "$2"', "-", RELEASES[version], str(source))
     subprocess.run([*UV, "build", "--wheel"], cwd=source, check=True)
-    return with_pip(installer, next(source.glob("dist/*.whl")), source / "environment")
+    python = "/usr/bin/python3"  # the distribution's, which their users had; their locks lack wheels for today's
+    return with_pip(installer, next(source.glob("dist/*.whl")), source / "environment", python)
 
 
 def released_page(version, path):

@@ -38,8 +38,8 @@ def test_explore_passes(reader):
 
 
 def test_explore_finds_a_double_charge(reader):
-    retry_with_new_key = "charge(attempt.subject if attempt.tries == 1 else attempt.id"
-    with changed(reader.directory / PAYMENT, "charge(attempt.subject", retry_with_new_key):
+    retry_with_new_key = "send(attempt.subject if attempt.tries == 1 else attempt.id"
+    with changed(reader.directory / PAYMENT, "send(attempt.subject", retry_with_new_key):
         assert "ledger does not match the payments" in reader.types(*EXPLORE, status=1)
 
 

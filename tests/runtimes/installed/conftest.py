@@ -63,8 +63,8 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return found
 
 
-def with_pip(user: User, source: str | Path, environment: Path) -> User:
+def with_pip(user: User, source: str | Path, environment: Path, python: str | Path = sys.executable) -> User:
     """After `pip install` into an environment of its own."""
-    user.types(sys.executable, "-m", "venv", "--without-pip", environment)
+    user.types(python, "-m", "venv", "--without-pip", environment)
     user.types(sys.executable, "-m", "pip", "--python", environment / "bin" / "python", "install", "--quiet", source)
     return user.having(environment / "bin" / "quicksand")
