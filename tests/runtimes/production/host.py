@@ -58,9 +58,9 @@ class Host:
         self.checkout, self.home, self.secrets = checkout, home, home / "quicksand-secrets"
         self.ports = ports.block(free_base())
         chosen = images.choose().variables
-        env_file.write(
-            checkout / ".env", self.ports | {name: chosen[name] for name in chosen if name.startswith("IMAGE_")}
-        )
+        env_file.write(checkout / ".env", self.ports)
+        # At the end, so that they do not conflict with the pins of an upgrade.
+        self.append(".env", "\n".join(f"{name}={chosen[name]}" for name in chosen if name.startswith("IMAGE_")))
         if "grafana" not in chosen["COMPOSE_PROFILES"]:
             (checkout / ".env").write_text((checkout / ".env").read_text().replace("},grafana", "}"))
         self.save(home / "bin" / "quicksand", f'#!/bin/sh\nexec {checkout}/.venv/bin/python -m quicksand "$@"\n', 0o755)
