@@ -161,7 +161,7 @@ def operate_with_open_choices(host):
     host.steps("quicksand backup\nquicksand rotate rabbitmq tokens\nquicksand restart payment")
     host.steps("docker compose restart redis\ndocker compose run --rm tools parked list payment\ndocker compose down")
     assert risks(host.shell("quicksand up", status=1)) == {"local-backups", "unlimited-reservations"}
-    assert not containers.with_jobs(NAME)
+    assert {one.service for one in containers.with_jobs(NAME)} == {"outside", "stripe", "bucket"}  # the stand-ins
 
 
 def buy(host, others, token, card, email):
