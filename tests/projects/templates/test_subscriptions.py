@@ -19,6 +19,11 @@ IMPORT = f"""
         'card_' || n || '.tok_ok'
     FROM memberships, generate_series(2, {MEMBERS}) AS n
 """  # noqa: S608  a constant
+NAME_OWNERS = f"""
+    INSERT INTO saved_cards (payment_id, token_hash, card_owner)
+    SELECT gen_random_uuid(), encode(sha256(CAST('card_' || n || '.tok_ok' AS bytea)), 'hex'), 'm' || n
+    FROM generate_series(2, {MEMBERS}) AS n
+"""  # noqa: S608  a constant
 STALL_SECOND_BATCH = """
     DO $$ BEGIN EXECUTE format('ALTER TABLE invoices ADD CONSTRAINT stall CHECK (member_id <> %L) NOT VALID',
         (SELECT id FROM memberships WHERE customer <> 'ann' ORDER BY id DESC LIMIT 1)); END $$
@@ -60,8 +65,8 @@ def test_explore_passes(founder):
 
 
 class Gyms(Native):
-    def sql(self, statement):
-        return super().sql("memberships", statement)
+    def sql(self, statement, database="memberships"):
+        return super().sql(database, statement)
 
     def captures(self):
         """How often the provider has captured each key."""
@@ -89,6 +94,7 @@ def test_a_kill_an_extra_run_and_a_restore_charge_nobody_twice(founder, gyms):
     gyms.request("edge", "POST", "/memberships", {"email": "ann@example.com", "payment_token": "tok_ok"}, **headers)
     until(lambda: gyms.sql(PAID) == "1")
     gyms.sql(IMPORT)
+    gyms.sql(NAME_OWNERS, "billing")
     gyms.types("backup")
     before_the_run = gyms.sql("SELECT clock_timestamp()")
 
