@@ -93,17 +93,20 @@ def test_a_kill_an_extra_run_and_a_restore_charge_nobody_twice(founder, gyms):
     headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": "join"}
     gyms.request("edge", "POST", "/memberships", {"email": "ann@example.com", "payment_token": "tok_ok"}, **headers)
     until(lambda: gyms.sql(PAID) == "1")
+    job = founder.directory / "services/club/club/invoicing.py"
+    job.write_text(job.read_text().replace('"0 3 1 * *"', '"*/10 * * * * *"'))  # the first of the month comes often
+    gyms.types("restart", "club")
+    until(lambda: "*/10" in gyms.sql("SELECT payload FROM timers WHERE kind = 'cron:invoice'"))
+    gyms.types("stop", "club")
     gyms.sql(IMPORT)
     gyms.sql(NAME_OWNERS, "billing")
     gyms.types("backup")
     before_the_run = gyms.sql("SELECT clock_timestamp()")
 
-    # The first of the month comes every ten seconds. The run cannot end before the kill, and neither can its charges.
+    # The run cannot end before the kill, and neither can its charges.
     gyms.sql(STALL_SECOND_BATCH)
     gyms.request("provider", "PUT", "/faults", {"requests_per_second": 1})
-    job = founder.directory / "services/club/club/invoicing.py"
-    job.write_text(job.read_text().replace('"0 3 1 * *"', '"*/10 * * * * *"'))
-    gyms.types("restart", "club")
+    gyms.types("start", "club")
     until(lambda: len(gyms.captures()) > 1)
     for service in ("billing", "club"):
         gyms.types("kill", service)
