@@ -158,6 +158,11 @@ def test_with_an_old_python_the_launcher_takes_a_newer_one_from_the_path(old):
     assert old.types("python3", "infra/launcher.py", "up") == "newer infra/launcher.py up\n"
 
 
+def test_the_command_of_an_older_venv_continues_in_a_newer_python(host):
+    said = host.types("/usr/bin/python3", "-m", "quicksand", "--version", inside="infra")
+    assert re.fullmatch(r"quicksand \d\S+\n", said)
+
+
 def test_the_fallback_needs_nothing_of_a_newer_bash(old):
     assert old.types("/bin/dash", "infra/testing/fallback", "test") == f"{TEST}\n"
     assert old.types("/bin/dash", "infra/testing/fallback", "demo") == DEMO
