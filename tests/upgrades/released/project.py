@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 from outside import examples, one_more_event
-from outside.checkout import python, run, with_environment
+from outside.checkout import python, run
 from outside.project import quicksand
 from quicksand.base.checkout import CHECKOUT
 
@@ -56,8 +56,7 @@ def init(directory: Path, commit: str) -> Path:
 def check_out(clone: Path, commit: str) -> None:
     run(clone.parent, "git", "clone", "--quiet", "--no-checkout", str(CHECKOUT), str(clone))
     run(clone, "git", "checkout", "--quiet", "-b", "mine", commit)
-    with_environment(clone)
-    run(clone, "make", "tools")  # puts the clone's packages on the path
+    run(clone, "make", "dev")  # with the release's own libraries, and the Python that it prefers
 
 
 def upgrade(clone: Path) -> None:
