@@ -205,9 +205,10 @@ def write_pth_and_script() -> None:
     The paths are relative, because Python reads the file in the locale's encoding, which may not be able to represent
     the checkout's absolute path.
     """
+    paths = [path for path in source_directories() if (CHECKOUT / path).is_dir()]  # Python complains of the others
     for site in _sites():
         up = "../" * len(site.relative_to(CHECKOUT).parts)
-        _write(site / PATHS, "".join(f"{up}{path}\n" for path in source_directories()))
+        _write(site / PATHS, "".join(f"{up}{path}\n" for path in paths))
     if os.name == "posix":
         _write(PYTHON.with_name("quicksand"), SCRIPT, 0o755)
 

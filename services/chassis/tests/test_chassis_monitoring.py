@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 TRACE, PARENT = "0af7651916cd43dd8448eb211c80319c", "b7ad6b7169203331"
 EMAIL, CARD = "ann@home.example", "tok_4242"
-BUGS = {"route": "KeyError", "handler": "DBAPIError", "timer": "ValidationError", "perform": "ValueError"}
+BUGS = {"route": "KeyError", "handler": "DataError", "timer": "ValidationError", "perform": "ValueError"}
 QUICKSTARTS = """
 import sentry_sdk
 from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter

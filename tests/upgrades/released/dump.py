@@ -7,6 +7,7 @@ import argparse
 import asyncio
 import json
 import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import aio_pika
@@ -49,13 +50,12 @@ async def waiting_messages(stack: NativeStack) -> list[dict[str, str]]:
 
 def contents(file: Path) -> str:
     """An SQLite file as SQL, without the mails that alerts have sent."""
-    copy = sqlite3.connect(":memory:")
-    with sqlite3.connect(file) as database:
+    with closing(sqlite3.connect(":memory:")) as copy, closing(sqlite3.connect(file)) as database:
         database.backup(copy)
-    if file.stem == "mailbox":
-        copy.execute("DELETE FROM sources WHERE n IN (SELECT n FROM mails WHERE sender LIKE 'alerts@%')")
-        copy.execute("DELETE FROM mails WHERE sender LIKE 'alerts@%'")
-    return "\n".join(copy.iterdump()) + "\n"
+        if file.stem == "mailbox":
+            copy.execute("DELETE FROM sources WHERE n IN (SELECT n FROM mails WHERE sender LIKE 'alerts@%')")
+            copy.execute("DELETE FROM mails WHERE sender LIKE 'alerts@%'")
+        return "\n".join(copy.iterdump()) + "\n"
 
 
 def write(directory: Path, stack: NativeStack, customer: Customer, messages: list[dict[str, str]]) -> None:

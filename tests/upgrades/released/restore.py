@@ -2,6 +2,7 @@
 
 import json
 import sqlite3
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -28,7 +29,7 @@ def restore(stack: NativeStack, directory: Path) -> None:
     for component, store in STORES.items():
         for file in stack.layout.data(component).glob(f"{store}.sqlite3*"):
             file.unlink()
-        with sqlite3.connect(stack.layout.data(component) / f"{store}.sqlite3") as database:
+        with closing(sqlite3.connect(stack.layout.data(component) / f"{store}.sqlite3")) as database:
             database.executescript((directory / f"{store}.sql").read_text())
 
 

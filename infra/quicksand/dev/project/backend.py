@@ -35,10 +35,12 @@ def build_editable(wheel_directory: str, config_settings: object = None, metadat
     install()
     simulators = sorted(file.parent for file in KIT.glob("services/*/simulator.toml"))
     engines = sorted({folder.parent for folder in KIT.glob(ENGINES)})
-    paths = "".join(f"{line}\n" for line in (RESTORE, *PATHS, *simulators, *engines))
+    paths = [*map(str, (*PATHS, *simulators, *engines))]
+    # Python would read plain lines before `RESTORE` runs, and complain of each directory that is missing.
+    start = f"{RESTORE}\nimport sys; sys.path += [path for path in {paths!a} if path not in sys.path]\n"
     command = "[console_scripts]\nquicksand = quicksand.__main__:main\n"
-    # Python reads .pth files alphabetically. Ours is last, so a project's service shadows any of these with its name.
-    return _wheel(wheel_directory, {"zz_quicksand.pth": paths.encode()}, command)
+    # These paths come last, so a project's service shadows any of them with its name.
+    return _wheel(wheel_directory, {"zz_quicksand.pth": start.encode()}, command)
 
 
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
