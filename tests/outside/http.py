@@ -6,6 +6,7 @@ from quicksand.clients.client import PROBLEM, Answer
 
 __all__ = ["PROBLEM", "Answer", "send_raw"]
 
+CLOSED = 0  # in place of a status: the connection was closed without a response
 RAW_TIMEOUT_SECONDS = 15
 
 
@@ -17,6 +18,8 @@ async def send_raw(port: int, content: bytes) -> Answer:
         received = await reader.read()
         writer.close()
         await writer.wait_closed()
+    if not received:
+        return Answer(CLOSED, {}, "")
     head, _, body = received.partition(b"\r\n\r\n")
     status_line, *lines = head.decode("latin-1").split("\r\n")
     fields = (line.partition(": ") for line in lines)

@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 
 from outside.books import Books
-from outside.http import Answer
+from outside.http import CLOSED, Answer
 from outside.refusals import assert_refused, nothing_written
 from outside.shop import Shop, email_of, fresh
 from quicksand.runtimes.native import NativeStack
@@ -79,7 +79,8 @@ async def test_a_request_that_is_no_http_is_refused(
     async with nothing_written(books, shop, customer, sku):
         answer = await post_raw(stack, shop, customer, sku, BROKEN[name])
 
-    assert answer.status == 400  # said by the edge's parser, which knows no problem documents
+    # The edge's parser knows no problem documents. After a Content-Length, that of HAProxy 3.2 only closes.
+    assert answer.status in {400, CLOSED}
 
 
 @pytest.mark.parametrize(
