@@ -45,6 +45,7 @@ def wait(
     Raises `StackError` at once for a failed job or a pod that cannot start, and otherwise after `START_SECONDS`.
     """
     started = last_report = time.monotonic()
+    reported = ""
     restarts = {pod.name: pod.status.get("restartCount", 0) for pod in read().pods}
     while missing := lacking(release := read()):
         if failure := next(_failures(cluster, release, restarts), ""):
@@ -57,7 +58,8 @@ def wait(
             ]
             if time.monotonic() > started + START_SECONDS:
                 raise StackError(f"after {START_SECONDS:.0f} s, {'; '.join([missing, *reasons])}: see quicksand status")
-            report("; ".join([f"waiting: {missing}", *reasons]))
+            if (line := "; ".join([f"waiting: {missing}", *reasons])) != reported:
+                report(reported := line)
         time.sleep(POLL_SECONDS)
 
 

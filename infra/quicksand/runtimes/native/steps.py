@@ -23,12 +23,12 @@ class Step:
 
 
 def run_all(steps: Iterable[Step], report: Report) -> None:
-    """Run the steps, and report each one that finishes or is slow. Raises the first error."""
+    """Run the steps, and report each one when it finishes, and once if it is slow. Raises the first error."""
     todo = {step.name: step for step in steps}
     sorter = TopologicalSorter({step.name: step.after for step in todo.values()})
     sorter.prepare()
     started: dict[Future[None], tuple[Step, float]] = {}
-    failed = threading.Event()
+    failed, slow = threading.Event(), set[str]()
     with ThreadPoolExecutor(max(1, len(todo))) as pool:
         try:
             while sorter.is_active():
@@ -40,8 +40,9 @@ def run_all(steps: Iterable[Step], report: Report) -> None:
                     step, since = started.pop(future)
                     sorter.done(step.name)
                     report(_line(step, since))
-                if not done:
-                    for step, since in started.values():
+                for step, since in () if done else started.values():
+                    if step.name not in slow:
+                        slow.add(step.name)
                         report(_line(step, since, " ... waiting"))
         except BaseException:  # including Ctrl-C: the other steps must stop waiting
             failed.set()

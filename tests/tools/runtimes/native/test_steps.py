@@ -1,6 +1,8 @@
 """Doing things side by side: each after those it follows, and one failure ends them all."""
 
 import threading
+from concurrent.futures import wait
+from itertools import count
 from pathlib import Path
 
 import pytest
@@ -37,6 +39,21 @@ def test_every_step_is_reported_with_what_it_waited_for() -> None:
     lines: list[str] = []
     run_all([Step("redis", "answers PING", lambda _: None)], lines.append)
     assert [line.split()[:3] for line in lines] == [["redis", "answers", "PING"]]
+
+
+def test_a_slow_step_is_reported_once_and_when_it_ends(monkeypatch: pytest.MonkeyPatch) -> None:
+    lines: list[str] = []
+    released, polls = threading.Event(), count()
+
+    def poll(futures, _seconds, until):
+        if next(polls) < 5:
+            return set(), futures
+        released.set()
+        return wait(futures, None, until)
+
+    monkeypatch.setattr("quicksand.runtimes.native.steps.wait", poll)
+    run_all([Step("redis", "responds", lambda _: released.wait())], lines.append)
+    assert ["waiting" in line for line in lines] == [True, False]
 
 
 def test_a_failure_reaches_the_caller_and_stops_the_others() -> None:
