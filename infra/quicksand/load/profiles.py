@@ -25,6 +25,7 @@ class Gates:
     errors: Share = 0.0  # the allowed share of all requests with no response, or a 5xx other than 503
     refused: Share | None = 0.0  # the allowed share of all requests that are shed with 429 or 503
     rejected: Share | None = 0.0  # the allowed share of saga-starting requests with a 4xx other than 429
+    rejected_later: Share | None = None  # the same for all other requests; a step may lose a race, and get 409
     # Whether SLOs must be met and no alert may fire. Overload profiles use the limits below instead.
     objectives: bool = True
     place_p95: float | None = None  # latency of the requests that start a saga

@@ -49,6 +49,8 @@ def figures(directory: Path) -> dict[str, Any]:
             "errors": _share(run, "requests", "failed", "timeout"),
             "refused": _share(run, "requests", "refused"),
             "rejected": _share(run, "placing", "rejected"),
+            "rejected_later": _share(run, "later", "rejected"),
+            "rejections": run.counts("name || ' with ' || status", "later WHERE result = 'rejected'"),
             "lost_reads": _lost_reads(run, plan.starts),
             "by_name": {name: _request_summary(run, name) for name in run.counts("name", "requests")},
             "late": {

@@ -23,13 +23,17 @@ SCHEMA = """
     CREATE TABLE sagas (placed REAL, seconds REAL, outcome TEXT);
     CREATE TABLE starts (name TEXT);
     CREATE VIEW placing AS SELECT * FROM requests WHERE name IN starts;
+    CREATE VIEW later AS SELECT * FROM requests WHERE name NOT IN starts AND NOT (name LIKE 'GET %' AND status = 404);
     CREATE VIEW accepted AS SELECT * FROM placing WHERE status BETWEEN 200 AND 299;
     CREATE VIEW ended AS SELECT * FROM sagas WHERE seconds IS NOT NULL;
 """
 
 
 class Tables:
-    """Queries over the tables and views of `SCHEMA`. The view `placing` has the requests that start a saga."""
+    """Queries over the tables and views of `SCHEMA`.
+
+    The view `placing` has the requests that start a saga, and `later` the others, except reads that found nothing.
+    """
 
     def __init__(self, database: sqlite3.Connection) -> None:
         self._database = database

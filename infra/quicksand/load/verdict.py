@@ -135,6 +135,8 @@ def _notes(results: dict[str, Any]) -> Iterator[str]:
     if total := outcomes.total():
         shares = (f"{count / total:.1%} {outcome}" for outcome, count in outcomes.most_common())
         yield f"outcomes of {total} {SUBJECTS}: {', '.join(shares)}"
+    for request, count in results.get("rejections", {}).items():
+        yield f"rejected: {request}, {count} of {results['by_name'][request.rpartition(' with ')[0]]['count']} times"
     if not results["successful_ends"]:
         yield f"WARNING: {NO_SUCCESSFUL_END}, so a run passes even if no {SUBJECT} succeeds"
 
@@ -151,6 +153,8 @@ def _checks(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
         yield _share_check("requests shed (429, 503)", gates.refused, results["refused"])
     if gates.rejected is not None:
         yield _share_check(f"{SUBJECTS} rejected (4xx but 429)", gates.rejected, results["rejected"])
+    if (later := results.get("rejected_later", 0.0)) or gates.rejected_later is not None:
+        yield _share_check("other requests rejected (4xx but 429)", gates.rejected_later, later)
     for name, what, key, limit in (
         (f"placing {ONE}, p95", "place", "p95", gates.place_p95),
         (f"placing {ONE}, p99", "place", "p99", gates.place_p99),
@@ -178,8 +182,9 @@ def _alerts(gates: Gates, results: dict[str, Any]) -> Iterator[Check]:
         yield Check("alerts that fired before, too", "any", old, ok=True)
 
 
-def _share_check(name: str, limit: float, found: float) -> Check:
-    return Check(name, f"at most {limit:.1%}", f"{found:.2%}", found <= limit)
+def _share_check(name: str, limit: float | None, found: float) -> Check:
+    wanted = "any" if limit is None else f"at most {limit:.1%}"
+    return Check(name, wanted, f"{found:.2%}", limit is None or found <= limit)
 
 
 def _duration_check(name: str, limit: float, found: float | None) -> Check:

@@ -213,6 +213,15 @@ def test_orders_that_are_found_wrong_are_no_errors_and_no_refusals_but_count(tmp
     assert (found["rejected"], found["refused"], found["errors"]) == (0.25, 0.25, 0.25)
 
 
+def test_a_rejected_step_after_the_first_is_counted_and_named(tmp_path: Path) -> None:
+    steps = [Request(1, "POST /orders/{id}/ship", status, 0.1, 0.1, 1) for status in (200, 200, 200, 409)]
+    found = run(tmp_path / "steps", [*STEADY, *steps, Request(1, "GET /products/{sku}", 404, 0.1, 0.1, 1)])
+    verdict = judge(Gates(), found, HOLDS)
+    assert "rejected: POST /orders/{id}/ship with 409, 1 of 4 times" in verdict.lines
+    assert "other requests rejected (4xx but 429): 25.00%, wanted: any" in map(str, verdict.checks)
+    assert (verdict.outcome, judge(Gates(rejected_later=0.2), found, HOLDS).outcome) == ("passed", "failed")
+
+
 def test_lateness_is_that_of_visitors_however_few_seconds_were_written_down() -> None:
     busy = [Second(float(n), 10, 0, 3, 0.01, 0.2) for n in range(1, 21)]
     stalled = Second(36.0, 150, 0, 3, 15.0, 0.3)  # nobody was let in for fifteen seconds
