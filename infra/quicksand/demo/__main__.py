@@ -85,7 +85,11 @@ async def _play_one_saga(name: str | None, history_file: Path, demo: Demo) -> No
     probe, wanted, shown = Probe(Target.find(name), history_file), script().successful_ends, set[UUID]()
     for _ in range(MAX_SAGAS):
         if not await probe.once(TIMEOUT_SECONDS):
-            raise StackError(f"the load script completed no saga within {TIMEOUT_SECONDS} s: see quicksand doctor")
+            observed = f" ({'; '.join(probe.observed)})" if probe.observed else ""
+            raise StackError(
+                f"the load script completed no saga within {TIMEOUT_SECONDS} s{observed}:"
+                f" let {FILE} take it to one of its ENDS, or see quicksand doctor"
+            )
         created = [line.id for line in history.stream(history_file) if isinstance(line, history.Command) and line.id]
         chains = [await demo.chains.complete(one) for one in await demo.chains.subjects(created) if one not in shown]
         if wanted and not chains:

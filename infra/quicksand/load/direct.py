@@ -10,6 +10,7 @@ from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from itertools import count
 from math import inf
+from threading import Event
 from typing import Any, cast
 from urllib.parse import urlsplit
 
@@ -38,6 +39,7 @@ class Direct:
         self.exchanges: list[Exchange] = []
         self.failure = ""  # why the last request had no response
         self._deadline = deadline
+        self._ended = Event()
         url = urlsplit(edge)
         self._prefix = url.path.rstrip("/")
         self._connection = (HTTPSConnection if url.scheme == "https" else HTTPConnection)(url.netloc)
@@ -47,7 +49,16 @@ class Direct:
 
     def sleep(self, seconds: float) -> None:
         self.close()  # reconnect afterwards, because the edge may close an idle connection
-        time.sleep(min(seconds, self._remaining_seconds()))
+        self._ended.wait(min(seconds, self._remaining_seconds()))
+
+    @property
+    def has_ended(self) -> bool:
+        return self.now() >= self._deadline
+
+    def end(self) -> None:
+        """Let the deadline pass now. Any thread may call this."""
+        self._deadline = -inf
+        self._ended.set()
 
     def send(self, call: Call) -> Response:
         connection = self._connection
@@ -115,11 +126,21 @@ def set_up(edge: str, tokens: Tokens, plan: Plan) -> tuple[Plan, list[Exchange]]
     return plan.model_copy(update={"data": data}), exchanges
 
 
-class _SessionWithoutThinkTime(Session):
+class _SessionThatStartsAtOnce(Session):
+    def wait(self, seconds: float) -> None:
+        super().wait(seconds if self.started else min(seconds, SKIPPED_SECONDS))
+
+
+class _SessionWithoutThinkTime(_SessionThatStartsAtOnce):
     def wait(self, seconds: float) -> None:
         if self.started is not None:
             raise EndVisit
-        super().wait(min(seconds, SKIPPED_SECONDS))
+        super().wait(seconds)
+
+
+def whole_visit(transport: Direct, plan: Plan, number: int) -> Response | None:
+    """Like `visit_without_think_time`, but once a saga has started, the visit goes on as written."""
+    return _visit(_SessionThatStartsAtOnce(transport, plan, number))
 
 
 def visit_without_think_time(transport: Direct, plan: Plan, number: int) -> Response | None:
@@ -127,7 +148,10 @@ def visit_without_think_time(transport: Direct, plan: Plan, number: int) -> Resp
 
     Returns the response to the request that started the saga, if any. Raises `StackError` if the script raises.
     """
-    user = _SessionWithoutThinkTime(transport, plan, number)
+    return _visit(_SessionWithoutThinkTime(transport, plan, number))
+
+
+def _visit(user: Session) -> Response | None:
     with running(), suppress(EndVisit):
         script().visit(user)
     return user.started

@@ -3,8 +3,10 @@
 import json
 import time
 from collections.abc import Callable, Mapping
+from copy import copy
+from dataclasses import dataclass, field
 from random import Random
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol, Self
 from urllib.parse import quote
 from uuid import NAMESPACE_OID, UUID, uuid5
 
@@ -58,6 +60,16 @@ class Transport(Protocol):
     def record(self, exchange: Exchange) -> None: ...
 
 
+@dataclass
+class _Visit:
+    """The state that the sessions of one visit share."""
+
+    due: float | None  # when the next request is due; `None`: at once
+    consistency: dict[str, str] = field(default_factory=dict)
+    commands: int = 0
+    started: Response | None = None
+
+
 class Session:
     """One virtual user of a load test. It times each request, and records it in the client history.
 
@@ -87,11 +99,22 @@ class Session:
         self.claims: dict[str, object] = {}
         self.headers: dict[str, str | None] = {}
         self.random = Random(f"{plan.seed}/{number}")  # noqa: S311  repeatable choices, not secrets
-        self.started: Response | None = None  # the response to the latest request that starts a saga
         self._transport = transport
-        self._due = due
-        self._consistency: dict[str, str] = {}
-        self._commands = 0
+        self._visit = _Visit(due)
+
+    def other(self, name: str, scope: str = "", *, claims: Mapping[str, object] | None = None) -> Self:
+        """Return the session of another user who takes part in this visit, such as an approver.
+
+        The two see each other's writes, and have the same `id`, `number` and `random`.
+        """
+        other = copy(self)
+        other.name, other.scope, other.claims, other.headers = name, scope, {**(claims or {})}, {}
+        return other
+
+    @property
+    def started(self) -> Response | None:
+        """The response to the visit's latest `START` request, if it has sent one."""
+        return self._visit.started
 
     @property
     def id(self) -> UUID:
@@ -130,7 +153,7 @@ class Session:
 
     def wait(self, seconds: float) -> None:
         """Pause for a think time. The next request is due after it, even if the generator wakes up later."""
-        self._due = self._transport.now() + seconds
+        self._visit.due = self._transport.now() + seconds
         self._transport.sleep(seconds)
 
     def poll(self, route: str, until: Callable[[Any], object], /, **parameters: object) -> Response:
@@ -149,17 +172,17 @@ class Session:
     def _send(
         self, method: str, route: str, body: object, parameters: Mapping[str, object], *, idempotent: bool
     ) -> Response:
-        transport, name = self._transport, f"{method} {route.partition('?')[0]}"
+        transport, visit, name = self._transport, self._visit, f"{method} {route.partition('?')[0]}"
         path = route.format_map({key: quote(str(value), safe="") for key, value in parameters.items()})
         starts = name in self.plan.starts
-        headers, content = transport.tokens.header(self.name, self.scope, self.claims) | self._consistency, None
+        headers, content = transport.tokens.header(self.name, self.scope, self.claims) | visit.consistency, None
         if starts or idempotent:
             headers[KEY] = self._key(starts=starts)
         if body is not None:
             headers["Content-Type"], content = "application/json", json.dumps(body)
         if self.headers:
             headers = with_headers(headers, self.headers)
-        due, self._due, sent = transport.now() if self._due is None else self._due, None, time.time()
+        due, visit.due, sent = transport.now() if visit.due is None else visit.due, None, time.time()
         response = transport.send(Call(name, method, path, headers, content, due, self.number))
         details: dict[str, Any] = {
             "body": body,
@@ -172,9 +195,9 @@ class Session:
             Exchange(method, path, sent, time.time(), status, response.json, headers=response.headers, **details)
         )
         if token := response.headers.get(TOKEN):
-            self._consistency = {TOKEN: token}
+            visit.consistency = {TOKEN: token}
         if starts:
-            self.started = response
+            visit.started = response
         return response
 
     def _key(self, *, starts: bool) -> str:
@@ -182,9 +205,9 @@ class Session:
 
         The measurement finds the run's sagas by that prefix.
         """
-        key = f"{self.plan.run}{'-' if starts else '.'}{self.number}{f'-{self._commands}' if self._commands else ''}"
-        self._commands += 1
-        return key
+        earlier = self._visit.commands
+        self._visit.commands += 1
+        return f"{self.plan.run}{'-' if starts else '.'}{self.number}{f'-{earlier}' if earlier else ''}"
 
 
 def parsed(content: bytes | None) -> Any:

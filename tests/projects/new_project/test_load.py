@@ -5,7 +5,7 @@ import json
 import pytest
 
 from new_project.conftest import NAME
-from outside.checkout import python
+from outside.checkout import python, run
 from outside.project import made, quicksand, running
 
 PROBE = """
@@ -14,6 +14,16 @@ from quicksand.load.probe import Probe
 from quicksand.load.target import Target
 probe = Probe(Target.find(sys.argv[1]), None)
 print(asyncio.run(probe.once(60)), asyncio.run(probe.once(0)))
+"""
+SECOND_ACTOR = """
+START, ENDS, SUCCESSFUL_END = "POST /bookings", "booking.cancelled", "booking.cancelled"
+
+def visit(user):
+    requested = user.command("/bookings", {"slot": f"load-{user.id}"})
+    if requested.ok:
+        user.poll("/bookings/{id}", lambda booking: booking["status"] != "pending", id=requested.json["id"])
+        user.other("stranger").post("/bookings/{id}/cancel", id=requested.json["id"])
+        user.other(user.name).post("/bookings/{id}/cancel", id=requested.json["id"])
 """
 # Gates that hold on a slow and busy machine: every count, but no SLO, alert or lateness of the generator.
 PROFILE = "brief: {what: a test, phases: [[0.1, 5]], gates: {objectives: false, drops: true, backlog: 120}}\n"
@@ -52,6 +62,19 @@ def test_a_run_can_verify_only_its_own_window(hotel):
     results = loaded(hotel, "--rate", "3", "--verify-window", run="window")
     assert results["verdict"]["outcome"] == "passed"
     assert results["verify"]["unseen"]  # a live run names what it has not checked
+
+
+@pytest.mark.long
+def test_the_demo_and_a_load_test_play_the_steps_of_a_second_actor(hotel):
+    scenarios = hotel / "loadtest" / "scenarios"
+    (scenarios / "journeys.py").write_text(SECOND_ACTOR)
+    (scenarios / "demo.py").unlink()
+    try:
+        assert " cancelled in " in quicksand(hotel, "demo")
+        results = loaded(hotel, "--rate", "2", run="second")
+    finally:
+        run(hotel, "git", "checkout", "loadtest/scenarios")
+    assert results["rejections"] == {"POST /bookings/{id}/cancel with 404": results["outcomes"]["booking.cancelled"]}
 
 
 @pytest.mark.long

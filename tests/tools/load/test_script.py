@@ -2,7 +2,7 @@
 
 import json
 import threading
-from contextlib import closing
+from contextlib import closing, nullcontext
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
 
@@ -14,11 +14,11 @@ from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
 from quicksand.clients import retries
 from quicksand.clients.tokens import Tokens
-from quicksand.load import direct, script
+from quicksand.load import direct, probe, script
 from quicksand.load.arrivals import Phase
 from quicksand.load.plan import Plan
 from quicksand.load.profiles import PROFILES, Gates, Profiles, capacity_for
-from quicksand.load.record import Request
+from quicksand.load.record import Request, Saga
 from quicksand.load.runs import new_directory
 from quicksand.load.sagas import progress
 from quicksand.load.session import Session
@@ -88,6 +88,21 @@ def test_a_session_sends_its_scope_claims_and_headers(hotel):
     assert (program["Authorization"], program["X-API-Key"]) == (None, "secret")
 
 
+def test_two_users_of_a_visit_have_their_own_tokens_and_keys_and_see_each_others_writes(hotel):
+    with closing(direct.Direct(*hotel.edge)) as transport:
+        user = Session(transport, hotel.plan, 7)
+        clerk = user.other("clerk", "approve")
+        user.command("/bookings", {})
+        clerk.command("/approvals", {})
+        user.command("/approvals", {})
+    sent = [headers for _, headers in hotel.seen]
+    tokens = [jwt.decode(each["Authorization"].split()[1], options={"verify_signature": False}) for each in sent]
+    assert [token["sub"] for token in tokens] == [user.name, "clerk", user.name]
+    assert tokens[1]["scope"] == "approve"
+    assert [each["Idempotency-Key"] for each in sent] == ["run-7", "run.7-1", "run.7-2"]
+    assert sent[1]["X-Consistency-Token"] == "t-1"
+
+
 def test_a_seed_repeats_a_users_choices_but_not_its_id(tmp_path):
     first = plan(tmp_path)
     users = [Session(None, each, 1) for each in (first, plan(tmp_path, run="again"), first.aside("calibration"))]
@@ -107,6 +122,56 @@ def test_a_hurried_visit_skips_think_time_and_ends_at_the_first_wait_after_its_s
     with closing(direct.Direct(*hotel.edge)) as transport:
         assert direct.visit_without_think_time(transport, hotel.plan, 0).ok
     assert [name for name, _ in hotel.seen] == [START]
+
+
+@pytest.fixture
+def probe_of(hotel, monkeypatch):
+    """Makes a probe of this visit. In its databases, the saga ends with the clerk's approval."""
+
+    class Approved(nullcontext):
+        async def __aenter__(self):
+            return self
+
+        async def rows(self, _):
+            is_approved = any(name == "POST /approvals" for name, _ in hotel.seen)
+            yield Saga(0.0, 1.0 if is_approved else None, "pending after booking.requested", "")
+
+    def probe_of(visit):
+        for module in (direct, probe):
+            monkeypatch.setattr(module, "script", lambda: script.Script(visit))
+        monkeypatch.setattr(probe, "Sagas", lambda *_: Approved())
+        edge, tokens = hotel.edge
+        return probe.Probe(SimpleNamespace(edge=edge, tokens=tokens, stack=None), None, hotel.plan)
+
+    return probe_of
+
+
+async def test_a_probe_plays_a_second_users_steps_and_stops_at_the_sagas_end(probe_of, hotel):
+    def visit(user):
+        user.wait(3600)
+        user.command("/bookings", {})
+        user.poll("/bookings/1", lambda found: found["status"] != "pending")
+        user.other("clerk").post("/approvals")
+        user.wait(3600)
+        user.get("/bookings")
+
+    assert await probe_of(visit).once(7200)
+    assert hotel.seen[-1][0] == "POST /approvals"
+
+
+async def test_a_failed_probe_says_where_its_saga_stopped(probe_of):
+    def visit(user):
+        user.command("/bookings", {})
+        user.other("clerk").post("/full")
+
+    failed = probe_of(visit)
+    assert not await failed.once(3)
+    assert sorted(failed.observed) == ["POST /full got 409", "the saga is pending after booking.requested"]
+
+
+async def test_a_probe_reports_an_exception_of_a_later_step(probe_of):
+    with pytest.raises(StackError, match="KeyError: 'clerk'"):
+        await probe_of(lambda user: user.command("/bookings", {}).json["clerk"]).once(7200)
 
 
 @pytest.mark.parametrize(
