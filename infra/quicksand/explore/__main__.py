@@ -1,6 +1,6 @@
 """`quicksand explore`. Exit status: 0 without a violation, 1 with one, 2 if the search could not run or finish.
 
-The search plays many histories (simulated executions of all services), and shrinks the first one that fails.
+The search plays many histories (simulated executions of all services), and shrinks one for each violated invariant.
 """
 
 import argparse
@@ -27,6 +27,7 @@ from quicksand.runtimes.native.temporary import temporary_postgres
 from quicksand.system.host import hosted
 
 SECONDS = 60
+FAILURES = 5
 
 
 def main() -> None:
@@ -35,7 +36,7 @@ def main() -> None:
     seed = secrets.randbelow(10**6) if arguments.seed is None else arguments.seed
     further = math.inf if arguments.further is None else arguments.further
     seconds = arguments.seconds or (math.inf if arguments.histories or further < math.inf else SECONDS)
-    search = Search(seed, seconds, arguments.histories or math.inf, further, _show_progress)
+    search = Search(seed, seconds, arguments.histories or math.inf, further, _show_progress, arguments.failures)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, partial(_interrupt, search))
     if signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:  # keep ignoring SIGHUP under nohup
@@ -50,7 +51,7 @@ def main() -> None:
             with workers.forked(count, address, workload) if count > 1 else nullcontext() as pool:
                 asyncio.run(_run(search, workload, address, pool.play if pool else None))
     except KeyboardInterrupt:
-        search.shrunk = search.shrunk or search.found  # report a failure even if it has not been shrunk yet
+        search.interrupted = True
     except StackError as error:
         _status("")
         parser.exit(EXIT_CANNOT_RUN, f"{error}\n")
@@ -84,11 +85,11 @@ def _interrupt(search: Search, *_: object) -> None:
 
 
 def _show_progress(search: Search) -> None:
-    if search.shrunk:
-        _status(f"history {search.histories:,} fails; shrinking it: {len(search.shrunk.entries)} steps")
+    if failure := search.shrinking:
+        _status(f"history {failure.number:,} fails; shrinking it: {len(failure.shrunk.entries)} steps")
     else:
         counts = f"{search.histories:,} histories, {search.tried['single faults']:,} of {search.singles:,} faults"
-        _status(f"exploring {search.phase}, {search.seconds:.0f} s: {counts}")
+        _status(f"exploring {search.phase}, {search.seconds:.0f} s: {counts}, {len(search.failures)} failed")
 
 
 def _status(line: str) -> None:
@@ -115,6 +116,9 @@ def _parser() -> Parser:
     parser.add_argument("--histories", type=partial(_count, 1), metavar="N", help="stop after so many histories")
     parser.add_argument(
         "--further", type=partial(_count, 0), metavar="N", help="stop after all single faults and N more histories"
+    )
+    parser.add_argument(
+        "--failures", type=partial(_count, 1), default=FAILURES, metavar="N", help=f"stop at so many ({FAILURES})"
     )
     parser.add_argument("--seed", type=partial(_count, 0), metavar="N", help="of the further histories (random)")
     parser.add_argument("--workers", type=partial(_count, 1), metavar="N", help="processes (one for each CPU)")

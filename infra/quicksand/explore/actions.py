@@ -7,6 +7,7 @@ import ast
 import inspect
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any
 
 from quicksand.base.checkout import CHECKOUT, KIT
@@ -95,6 +96,7 @@ class Workload:
     waits: Sequence[str] = ()  # events after which a saga may wait for a client for ever
     successful_ends: Sequence[str] = ()  # the events that end a saga successfully (the load script's SUCCESSFUL_END)
     copies: Collection[str] = ()  # services copied from a template, whose faults are tried last
+    longest_outage: timedelta | None = None  # how long due work may wait; `None`: for ever
 
     def is_helper(self, name: str) -> bool:
         """Whether this action neither follows nor precedes another through `after`. False if no action uses `after`."""
@@ -110,6 +112,9 @@ def load() -> Workload:
     waits = getattr(module, "WAITS", ())
     if not (isinstance(waits, tuple | list) and all(isinstance(each, str) for each in waits)):
         raise StackError(f'{PLACE}: WAITS must be a tuple of event types, such as ("request.submitted",)')
+    outage = getattr(module, "LONGEST_OUTAGE", None)
+    if outage is not None and not (isinstance(outage, timedelta) and outage > timedelta()):
+        raise StackError(f"{PLACE}: LONGEST_OUTAGE must be a timedelta above 0, such as timedelta(hours=4)")
     journeys = script() if PROJECT.module("journeys") else None
     return Workload(
         actions={each.name: each for each in vars(module).values() if isinstance(each, Action)},
@@ -120,6 +125,7 @@ def load() -> Workload:
         waits=waits,
         successful_ends=journeys.successful_ends if journeys else (),
         copies=_copies(),
+        longest_outage=outage,
     )
 
 

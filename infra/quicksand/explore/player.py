@@ -16,6 +16,7 @@ from quicksand.explore import endings, points
 from quicksand.explore.actions import PLACE, Workload
 from quicksand.explore.clients import Act, AnyStep, Clients, Resend
 from quicksand.explore.history import History, Plan
+from quicksand.explore.outages import Outages
 from quicksand.explore.scheduler import HORIZON, TIMER_HORIZON, Scheduler
 from quicksand.system import System, ViolationError, invariants, settling
 from quicksand.system.clock import EPOCH
@@ -60,6 +61,7 @@ class Playback:
     def __init__(self, system: System, workload: Workload) -> None:
         self._system, self._world, self._workload = system, system.world, workload
         self._clients = Clients(system, workload)
+        self._outages = Outages(system.world, workload.longest_outage)
         self._history = History()
         self._is_scheduled = True  # true while the plan's steps run, false while the history finishes by itself
         self._world.skips_idle_crons = True
@@ -147,7 +149,8 @@ class Playback:
                 history.steps.append(step)
             if isinstance(step, Act) and self._clients.sagas and not point.due:
                 await self._check_if_quiescent()  # check first, because the action may hide a violation
-            if await (self._clients.run(step) if isinstance(step, Act | Resend) else step.run(world)):
+            caught_up = await self._outages.limit(step, is_idle=not point.due)
+            if await (self._clients.run(step) if isinstance(step, Act | Resend) else step.run(world)) or caught_up:
                 point.record(world.journal[known:])
                 history.points.append(point)
             elif self._is_scheduled:

@@ -1,4 +1,4 @@
-"""Formats the result of a search as text: the violation with a regression test, or the coverage.
+"""Formats the result of a search as text: each violation with a regression test, or the coverage.
 
 A history is one simulated execution, and a path is a history without faults.
 """
@@ -6,9 +6,10 @@ A history is one simulated execution, and a path is a history without faults.
 import math
 from collections.abc import Iterator
 
+from quicksand.explore.actions import PLACE
 from quicksand.explore.divergence import Divergence
 from quicksand.explore.history import History
-from quicksand.explore.search import Search
+from quicksand.explore.search import Failure, Search
 from quicksand.system import ViolationError, story
 
 MAX_DETAILS = 5
@@ -21,17 +22,31 @@ def text(search: Search, command: str = "quicksand explore") -> str:
 
 def _result(search: Search, command: str) -> str:
     if search.divergence:
-        lines = [*_nondeterminism(search.divergence, search.found), ""]
+        failed = next((each.found for each in reversed(search.failures.values())), None)
+        lines = [*_nondeterminism(search.divergence, failed), ""]
     elif search.unreached:
         return "\n".join([*_violation(search.unreached), *search.coverage.lines()])
-    elif search.shrunk and search.found:
-        effort = f"Found in history {search.histories:,}, among the {search.phase}, after {search.seconds:.0f} s."
-        size = f"Shrunk from {len(search.found.story)} steps to {len(search.shrunk.story)}"
-        lines = [*failure(search.shrunk), "", *_test(search.shrunk, search.histories), ""]
-        lines.append(f"{effort} {size}{', until the interrupt' if search.interrupted else ''}.")
+    elif search.failures:
+        lines = [line for each in search.failures.values() for line in _found(each, interrupted=search.interrupted)]
+        if len(search.failures) > 1:
+            lines += [f"{len(search.failures)} invariants are violated:", *(f"  {each}" for each in search.failures)]
+        lines.append(_outages(search))
     else:
         return "\n".join(_passed(search))
     return "\n".join([*lines, f"To repeat it: {command} --seed {search.seed} --histories {search.histories}"])
+
+
+def _found(found: Failure, *, interrupted: bool) -> Iterator[str]:
+    yield from (*failure(found.shrunk), "", *_test(found.shrunk, found.number), "")
+    effort = f"Found in history {found.number:,}, among the {found.phase}, after {found.seconds:.0f} s."
+    size = f"Shrunk from {len(found.found.story)} steps to {len(found.shrunk.story)}"
+    yield from (f"{effort} {size}{', until the interrupt' if interrupted else ''}.", "")
+
+
+def _outages(search: Search) -> str:
+    if search.longest_outage is None:
+        return f"Outages of any length were allowed. To limit them, set LONGEST_OUTAGE in {PLACE}."
+    return f"No outage was longer than {search.longest_outage}, the LONGEST_OUTAGE in {PLACE}."
 
 
 def failure(history: History) -> Iterator[str]:
@@ -101,6 +116,7 @@ def _passed(search: Search) -> Iterator[str]:
         seconds = math.ceil(search.seconds * (1 + (search.singles - tried) / search.tried.total()))
         yield f"Only {tried:,} of {singles}{'' if is_known else ', and there may be more paths'}."
         yield f"All would take about {seconds:,} s{'' if is_known else ', or more'}: ask for them with --further 0."
+    yield _outages(search)
     yield from search.coverage.lines()
 
 

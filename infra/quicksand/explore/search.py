@@ -1,4 +1,4 @@
-"""Plays the paths, their single faults, and then pairs and random histories, until one fails or the budget ends.
+"""Plays the paths, their single faults, and then pairs and random histories, until enough fail or the budget ends.
 
 A history is one simulated execution, and a path is a history without faults. A pair is a history with two faults.
 Results are taken in the order of their plans, and plans depend only on earlier results and the seed. So the outcome is
@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import AsyncGenerator, Callable, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass, field
+from datetime import timedelta
 from functools import partial
 from itertools import islice
 from typing import Literal
@@ -33,10 +34,22 @@ REPLAYED_FIRST, REPLAYED_EVERY = 3, 50
 # After the single faults, each round of 50 histories has up to 30 pairs, and the rest are random. They alternate
 # because there are too many pairs to finish them first.
 ROUND, PAIRS_PER_ROUND = 50, 30
+AFTER_FAILURE = 100  # after the single faults, a search ends this many histories after its latest failure
 
 Phase = Literal["paths", "single faults", "pairs", "random histories"]
 Groups = Sequence[Sequence[Plan]]
 Play = Callable[[Groups], AsyncGenerator[History]]
+
+
+@dataclass
+class Failure:
+    """The first history that violates an invariant: the search's `number`th, after `seconds`."""
+
+    found: History
+    shrunk: History  # the smallest form so far
+    number: int
+    phase: Phase
+    seconds: float
 
 
 @dataclass
@@ -48,6 +61,7 @@ class Search:
     max_histories: float = math.inf
     max_further: float = math.inf  # the limit for histories after the single faults
     progress: Callable[[Search], None] = lambda _: None
+    max_failures: int = 1
     interrupted: bool = False
 
     phase: Phase = "paths"
@@ -60,32 +74,33 @@ class Search:
     seconds: float = 0  # the search's duration, not counting the shrinking
     coverage: Coverage = field(default_factory=Coverage)
     logged: Warnings = field(default_factory=Warnings)
-    found: History | None = None  # the first failing history
-    shrunk: History | None = None
+    longest_outage: timedelta | None = None
+    failures: dict[str, Failure] = field(default_factory=dict)  # by invariant
+    shrinking: Failure | None = None
     divergence: Divergence | None = None
     unreached: ViolationError | None = None  # set if no path ends a saga successfully
 
     @property
     def ok(self) -> bool:
-        return self.found is None and self.divergence is None and self.unreached is None
+        return not self.failures and self.divergence is None and self.unreached is None
 
     @property
     def is_conclusive(self) -> bool:
         return self.has_all_paths and self.tried["single faults"] == self.singles
 
     async def run(self, player: Player, play: Play | None = None) -> None:
-        """Run the search, and shrink a failure. `play`, if given, plays groups of plans in other processes.
+        """Run the search, and shrink its failures. `play`, if given, plays groups of plans in other processes.
 
         Raises `StackError` if every action was rejected, because then a pass would prove nothing.
         """
         self._began, self._player, self._play = time.monotonic(), player, play or partial(_play_in_process, player)
-        self._paths = Paths(player.workload)
+        self._paths, self.longest_outage = Paths(player.workload), player.workload.longest_outage
         self._frontier = Frontier(self._paths, self.seed)
         self.coverage.declare(player.host, player.workload)
         await self._systematic()
         await self._further()
-        if self.found and not self.divergence:
-            self.shrunk = await Shrinker(player, self.found, self._shrinking).shrink()
+        for failure in () if self.divergence else self.failures.values():
+            failure.shrunk = await Shrinker(player, failure.found, partial(self._shrinking, failure)).shrink()
         unused = self.coverage.unused
         if (self.ok or self.unreached) and len(unused) == len(player.workload.actions) and any(unused.values()):
             raise StackError(f"no action has succeeded ({max(unused.values())}): correct {PLACE}")
@@ -114,7 +129,7 @@ class Search:
 
     async def _further(self) -> None:
         self.max_histories = min(self.max_histories, self.histories + self.max_further)
-        while self._may_continue:
+        while self._may_continue and not self._has_dried_up:
             pairs = [[plan] for plan in islice(self._frontier.pairs(), PAIRS_PER_ROUND)]
             await self._try("pairs", pairs)
             await self._try("random histories", [[self._frontier.random()] for _ in range(ROUND - len(pairs))])
@@ -122,7 +137,13 @@ class Search:
     @property
     def _may_continue(self) -> bool:
         has_budget = self.histories < self.max_histories and self.seconds < self.max_seconds
-        return self.ok and has_budget and not self.interrupted
+        is_over = self.interrupted or self.divergence or self.unreached or len(self.failures) >= self.max_failures
+        return has_budget and not is_over
+
+    @property
+    def _has_dried_up(self) -> bool:
+        """Whether there are failures to report, and the search has found no new one for a while."""
+        return any(self.histories >= each.number + AFTER_FAILURE for each in [*self.failures.values()][-1:])
 
     async def _try(self, phase: Phase, groups: Groups) -> bool:
         """Play these plans while the budget lasts. Returns whether all were tried."""
@@ -130,8 +151,9 @@ class Search:
         async with aclosing(self._play(groups)) as histories:
             while self._may_continue and (history := await anext(histories, None)):
                 self.phase = phase
+                is_new = history.violation and history.violation.invariant not in self.failures
                 self._count(history)
-                if history.violation or self.histories <= REPLAYED_FIRST or self.histories % REPLAYED_EVERY == 0:
+                if is_new or self.histories <= REPLAYED_FIRST or self.histories % REPLAYED_EVERY == 0:
                     self.divergence = divergence.between(history, await self._player.replay(history.steps))
                 self.seconds = time.monotonic() - self._began
                 self.progress(self)
@@ -144,14 +166,15 @@ class Search:
         self.coverage.add(history, is_path=self.phase == "paths")
         self.logged.include(history.logged)
         if history.violation:
-            self.found = history
+            failure = Failure(history, history, self.histories, self.phase, time.monotonic() - self._began)
+            self.failures.setdefault(history.violation.invariant, failure)
             return
         self._frontier.learn(history, is_single=self.phase == "single faults")
         if self.phase == "paths":
             self._paths.consider(history)
 
-    def _shrinking(self, smallest: History) -> bool:
-        self.shrunk = smallest
+    def _shrinking(self, failure: Failure, smallest: History) -> bool:
+        self.shrinking, failure.shrunk = failure, smallest
         self.progress(self)
         return not self.interrupted
 

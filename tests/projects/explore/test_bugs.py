@@ -12,7 +12,7 @@ from outside.project import quicksand
 pytestmark = pytest.mark.timeout(1200)
 
 PATCHES = sorted(Path(__file__).with_name("bugs").glob("*.patch"))
-SEARCH = ("explore", "--seed", "0", "--further", "150", "--workers", "1")  # the suite has two lanes
+SEARCH = ("explore", "--seed", "0", "--further", "150", "--failures", "1", "--workers", "1")  # the suite has two lanes
 STRIP = {"shop": "-p1", "starter": "-p4"}
 MAX_STEPS = 12  # of the printed test, and of its story
 

@@ -40,12 +40,12 @@ def test_explore_passes(reader):
 def test_explore_finds_a_double_charge(reader):
     retry_with_new_key = "send(attempt.subject if attempt.tries == 1 else attempt.id"
     with changed(reader.directory / PAYMENT, "send(attempt.subject", retry_with_new_key):
-        assert "ledger does not match the payments" in reader.types(*EXPLORE, status=1)
+        assert "ledger does not match the payments" in reader.types(*EXPLORE, "--failures", "1", status=1)
 
 
 def test_explore_finds_an_email_that_was_never_sent(reader):
     with changed(reader.directory / EMAIL, "await self._mailer.send(mail)", "None"):
-        assert "A sent email has not arrived" in reader.types(*EXPLORE, status=1)
+        assert "A sent email has not arrived" in reader.types(*EXPLORE, "--failures", "1", status=1)
 
 
 def test_it_has_the_engines_drills_commands_panels_alerts_and_runbooks(reader):

@@ -46,4 +46,4 @@ def test_explore_passes(founder):
 def test_explore_finds_a_forgotten_release(founder):
     mapping = founder.directory / "services/billing/billing/mapping.py"
     with changed(mapping, "return CancelRequested(subject=event.subject)", "return None"):
-        assert "A deposit is still held for a ride that is over" in founder.types(*EXPLORE, status=1)
+        assert "A deposit is still held for a ride that is over" in founder.types(*EXPLORE, "--failures", "1", status=1)

@@ -3,10 +3,11 @@
 import os
 import secrets
 from dataclasses import replace
+from datetime import timedelta
 from uuid import uuid4
 
 from chassis.http.optional_keys import OptionalKey
-from quicksand.explore import Act, Call, Deliver, Redeliver, Resend, action, deviations, report
+from quicksand.explore import Act, Call, Deliver, Redeliver, Resend, Wait, action, deviations, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Plan
 from quicksand.explore.paths import Paths, distinct
@@ -42,8 +43,45 @@ async def test_a_call_that_is_repeated_under_a_new_key_is_found_without_luck(sys
     monkeypatch.setattr(FakeProvider, "charge", charge_again)
     search = Search(0, max_further=0)
     await search.run(player(system_host, buy, checks=[check_money]))
-    assert search.shrunk.steps == [BUY, PLACED, Call("payment", "charge #1", "response lost")]
-    assert len(search.shrunk.story) <= len(search.found.story)
+    [failure] = search.failures.values()
+    assert failure.shrunk.steps == [BUY, PLACED, Call("payment", "charge #1", "response lost")]
+    assert len(failure.shrunk.story) <= len(failure.found.story)
+
+
+async def test_different_failures_are_listed_in_one_run(system_host):
+    async def check_five(system):
+        """Five are stocked."""
+        return await system.fetch("order", "SELECT sku FROM products WHERE name = 'One of 5'")
+
+    async def check_six(system):
+        """Six are stocked."""
+        return await system.fetch("order", "SELECT sku FROM products WHERE name = 'One of 6'")
+
+    search = Search(0, max_further=0, max_failures=5)
+    await search.run(player(system_host, replace(stock, choices={"stocked": [5, 6]}), checks=[check_five, check_six]))
+    said = report.text(search)
+    assert [line for line in said.splitlines() if line.startswith("FAILED")] == [
+        "FAILED: Five are stocked (check_five)",
+        "FAILED: Six are stocked (check_six)",
+    ]
+    assert said.count("async def test_history_") == 2
+
+
+async def test_no_work_waits_longer_than_the_longest_outage(system_host):
+    async def status(longest, *waits):
+        history = await player(system_host, buy, longest_outage=longest).replay([BUY, *map(Wait, waits)])
+        return {status for _, table, status in history.ended if table == "orders"}
+
+    day = 86_400
+    assert await status(None, day) == await status(timedelta(days=2), day) == {"cancelled"}
+    assert await status(timedelta(seconds=5), day) == {"confirmed"}
+    assert await status(timedelta(seconds=5), *range(4, 1000, 4)) == {"confirmed"}, "short jumps add up"
+
+
+async def test_the_verdict_names_the_longest_outage(system_host):
+    search = Search(0, max_histories=2)
+    await search.run(player(system_host, stock, longest_outage=timedelta(hours=4)))
+    assert "No outage was longer than 4:00:00" in report.text(search)
 
 
 async def test_the_last_call_of_a_saga_gets_every_fault(system_host):
