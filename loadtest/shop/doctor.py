@@ -3,10 +3,14 @@
 from quicksand.clients.database import newest_events
 
 SERVICE = "order"
+# Two parts, so that the rows with an `otherwise` are found through the index of pending orders.
 OVERDUE = """
     SELECT id, status, extract(epoch FROM now() - expires_at)::float8 AS overdue_seconds,
-           CASE WHEN status = 'pending' THEN 'the order service to expire it: is it running?' END AS otherwise
-    FROM orders WHERE expires_at < now() AND (status = 'pending' OR expires_at > now() - interval '1 day')
+           'the order service to expire it: is it running?' AS otherwise
+    FROM orders WHERE status = 'pending' AND expires_at < now()
+    UNION ALL
+    SELECT id, status, extract(epoch FROM now() - expires_at)::float8, NULL
+    FROM orders WHERE status <> 'pending' AND expires_at < now() AND expires_at > now() - interval '1 day'
 """
 PENDING = "SELECT partition, count(*) FROM orders WHERE status = 'pending' GROUP BY partition"
 SLOW_RUNBOOK = "OrdersLatencyBurning"

@@ -22,7 +22,7 @@ from shop.history import client_record
 from shop.invariants import live as shop
 from tools.verify.test_command import verify
 from tools.verify.test_damage import DAMAGES
-from tools.verify.world import World, charged_again, mail_copied, red
+from tools.verify.world import World, charged_again, harmed, mail_copied, red
 
 pytest_plugins = ("tools.verify.fixtures",)
 pytestmark = pytest.mark.usefixtures("quickly", "no_verdict", "no_polls")
@@ -149,6 +149,15 @@ async def test_doctor_examines_only_the_unfinished_sagas(world: World, monkeypat
             [(order, found)] = (await overdue.examine(node)).items()
     assert order == world.paid
     assert "notification to handle order.confirmed.v1" in found.waits[0]
+
+
+async def test_doctor_finds_an_unfinished_saga_with_the_projects_query(world: World) -> None:
+    where = f"id = '{world.paid}'"
+    expired = f"UPDATE orders SET expires_at = now() - interval '1 hour' WHERE {where}"  # noqa: S608  our own id
+    with harmed(world.stack, "orders", "orders", where, expired), DAMAGES["inbox"].harm(world):
+        async with primary(world.addresses) as node:
+            found = await overdue.examine(node)
+    assert "notification to handle order.confirmed.v1" in found[world.paid].waits[0]
 
 
 @pytest.mark.parametrize("reading", ["first", "second"])

@@ -6,6 +6,7 @@ A *subject* is the id of a saga's aggregate. `node` maps each service to a conne
 from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from itertools import batched
 from uuid import UUID
 
 import asyncpg
@@ -13,7 +14,7 @@ import asyncpg
 from quicksand.base.errors import DeclarationError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import Subscribers, subscriptions
-from quicksand.clients.database import Connection, Joined, Node, first_id, from_each, joined, with_timers
+from quicksand.clients.database import Joined, Node, first_id, from_each, joined, with_timers
 from quicksand.clients.sagas import Saga, fetching, read
 from quicksand.ops.doctor import unfinished
 from quicksand.ops.doctor.project import FILE, declarations
@@ -28,6 +29,9 @@ INACTIVE = f"""
     GROUP BY subject HAVING max(created_at) < now() - interval '{DEADLINE_SECONDS} seconds'
 """  # noqa: S608  a constant of this module
 PAGE = "SELECT * FROM ({}) AS overdue WHERE id > $1 ORDER BY id LIMIT $2"
+AMONG = "SELECT * FROM ({}) AS overdue WHERE id = ANY($1) AND otherwise IS NULL"
+# `OFFSET 0` keeps `PAGE` from walking the whole primary key for its order.
+EXPLAINED = "SELECT * FROM ({}) AS overdue WHERE otherwise IS NOT NULL OFFSET 0"
 TIMERS = """
     SELECT aggregate_id, kind, error FROM timers WHERE aggregate_id = ANY($1) AND due_at < now() - interval '5 seconds'
 """
@@ -49,7 +53,7 @@ async def examine(node: Node) -> dict[UUID, Overdue]:
     """
     project = declarations()
     found: dict[UUID, Overdue] = {}
-    pages = _declared_pages(node[project.service], project.overdue) if project.overdue else _inactive_pages(node)
+    pages = _declared_pages(node, project.service, project.overdue) if project.overdue else _inactive_pages(node)
     async for rows in pages:
         found |= await _find_waits(node, rows)
     return dict(sorted(found.items()))
@@ -64,21 +68,23 @@ async def _inactive_pages(node: Node) -> AsyncIterator[list[asyncpg.Record]]:
                 yield rows
 
 
-async def _declared_pages(connection: Connection, query: str) -> AsyncIterator[list[asyncpg.Record]]:
-    after = UUID(int=0)
-    while rows := await _page(connection, query, after):
-        yield rows
-        after = rows[-1]["id"]
-
-
-async def _page(connection: Connection, query: str, after: UUID) -> list[asyncpg.Record]:
+async def _declared_pages(node: Node, service: str, query: str) -> AsyncIterator[list[asyncpg.Record]]:
+    """Yield pages of the query's rows. If it has the column `otherwise`, only those that can wait for something."""
+    connection = node[service]
     try:
-        rows = await connection.fetch(PAGE.format(query), after, PAGE_SIZE)
+        columns = {each.name for each in (await connection.prepare(PAGE.format(query))).get_attributes()}
     except asyncpg.SyntaxOrAccessError as error:
         raise DeclarationError(f"{FILE}: OVERDUE cannot be run: {error}") from None
-    if rows and not {"status", "overdue_seconds"} <= {*rows[0].keys()}:
+    if not {"status", "overdue_seconds"} <= columns:
         raise DeclarationError(f"{FILE}: OVERDUE must select id, status and overdue_seconds")
-    return rows
+    if "otherwise" in columns:
+        for subjects in batched(sorted(await unfinished.subjects(node)), PAGE_SIZE, strict=False):
+            yield await connection.fetch(AMONG.format(query), subjects)
+        query = EXPLAINED.format(query)
+    after = UUID(int=0)
+    while rows := await connection.fetch(PAGE.format(query), after, PAGE_SIZE):
+        yield rows
+        after = rows[-1]["id"]
 
 
 async def _find_waits(node: Node, subjects: list[asyncpg.Record]) -> dict[UUID, Overdue]:
