@@ -51,6 +51,7 @@ WITHOUT_MODEL = sa.text("""
 """)
 ONE_REGISTRY = "which its base does not know: give that base `registry=Base.registry`, with the chassis' `Base`"
 MAX_DESCRIPTION = 110  # characters; the description must fit on the first line of the migration's file
+CONTRACTING = "# No `compatible_from`: older instances are stopped before it is applied."
 TEMPLATE = '''"""{description}"""
 
 import sqlalchemy as sa
@@ -63,6 +64,22 @@ down_revision = {previous!r}
 
 
 def upgrade() -> None:
+{operations}
+'''
+FIRST = '''"""{description}"""
+
+import sqlalchemy as sa
+from alembic import op
+from sqlalchemy.dialects import postgresql
+{imports}
+from chassis.schema import create_chassis_tables, create_sidecar_tables
+
+revision = "0001"
+down_revision = None
+
+
+def upgrade() -> None:
+    {chassis_tables}
 {operations}
 '''
 
@@ -97,33 +114,41 @@ def write(
 ) -> tuple[Path | None, list[str]]:
     """Write the migration. Returns its file, or `None` if the tables fit the models, and notes for its author.
 
-    The migration is applied once as a test. `address` is a Postgres server on which the database `test_<service>` is
+    A service without any migration gets a first one, which also creates the chassis' tables. The migration is applied
+    once as a test. `address` is a Postgres server on which the database `test_<service>` is
     recreated. On `StackError`, nothing is written. The keyword arguments are the fields of `Intent`.
     """
     what = " ".join(what.split())
     if not (slug := "_".join(re.findall(r"[a-z0-9]+", what.lower()))[:40].strip("_")) or len(what) > MAX_DESCRIPTION:
         raise StackError(f'say what changes in up to {MAX_DESCRIPTION} characters, such as "express shipments"')
-    found = asyncio.run(_compare(service, what, models, address, Intent(**intent)))
-    if not found.operations:
-        return None, found.notes
-    revision, previous, oldest = following(service)
-    operations, modules = _rendered(found.operations)
-    source = TEMPLATE.format(
-        imports="".join(f"import {module}\n" for module in modules),
-        description=(what[0].upper() + what[1:].rstrip(".") + ".").replace("\\", "\\\\").replace('"', '\\"'),
-        revision=revision,
-        previous=previous,
-        compatibility="# No `compatible_from`: older instances are stopped before it is applied."
-        if found.contracts
-        else f'compatible_from = "{oldest}"',
-        operations=operations,
-    )
-    file = Path(importlib.import_module(service).__path__[0], "migrations", f"{revision}_{slug}.py")
-    file.parent.mkdir(exist_ok=True)  # a service with an engine begins without one
-    importlib.invalidate_caches()
-    file.write_text(_tidied(source, file), encoding="utf-8")
+    folder = Path(importlib.import_module(service).__path__[0], "migrations")
+    description = (what[0].upper() + what[1:].rstrip(".") + ".").replace("\\", "\\\\").replace('"', '\\"')
     with ExitStack() as on_failure:
-        on_failure.callback(file.unlink)
+
+        def save(template: str, revision: str, operations: list[ops.MigrateOperation], **fields: object) -> Path:
+            code, modules = _rendered(operations) if operations else ("", set())
+            imports, file = "".join(f"import {module}\n" for module in modules), folder / f"{revision}_{slug}.py"
+            source = template.format(
+                description=description, imports=imports, revision=revision, operations=code, **fields
+            )
+            folder.mkdir(exist_ok=True)  # a service with an engine begins without one
+            importlib.invalidate_caches()
+            file.write_text(_tidied(source, file), encoding="utf-8")
+            on_failure.callback(file.unlink, missing_ok=True)
+            return file
+
+        call = f'create_sidecar_tables("{service}")' if namespace.is_sidecar(service) else "create_chassis_tables()"
+        if is_first := not (engines.engine_of(service) or any(folder.glob("[!._]*.py"))):
+            save(FIRST, "0001", [], chassis_tables=call)  # the scratch database needs a migration
+        found = asyncio.run(_compare(service, what, models, address, Intent(**intent)))
+        if is_first:
+            file = save(FIRST, "0001", found.operations, chassis_tables=call)
+        elif found.operations:
+            revision, previous, oldest = following(service)
+            compatibility = CONTRACTING if found.contracts else f'compatible_from = "{oldest}"'
+            file = save(TEMPLATE, revision, found.operations, previous=previous, compatibility=compatibility)
+        else:
+            return None, found.notes
         if asyncio.run(_compare(service, what, models, address, Intent())).operations:
             raise StackError("the generated migration does not bring the tables to the models: write it by hand")
         on_failure.pop_all()

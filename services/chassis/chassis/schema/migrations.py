@@ -122,7 +122,8 @@ def scripts_of(service: str) -> list[Script]:
     """
     lines = [_files(package) for package in engines.modules(service, "migrations")]
     if not any(lines):
-        raise NotMigratedError(f"{service}/migrations has no migration: restore that folder")
+        anew = f"if it was never deployed, run quicksand new-migration {service} first"
+        raise NotMigratedError(f"{service}/migrations has no migration: restore that folder, or {anew}")
     files = [script for line in reversed(lines) for script in line]
     if problem := branches.duplicate(files) or next(filter(None, map(branches.fork, lines)), None):
         raise NotMigratedError(problem)

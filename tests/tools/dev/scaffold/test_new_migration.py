@@ -5,6 +5,7 @@ import importlib
 import json
 import re
 import shlex
+import shutil
 import sys
 from datetime import timedelta
 from enum import Enum
@@ -387,3 +388,14 @@ def test_a_numeric_that_is_read_as_a_float_fits_its_column(draft):
 def test_another_type_is_a_difference(stored, declared):
     assert holds(stored, stored)
     assert not holds(stored, declared)
+
+
+@pytest.mark.parametrize("deleted", ["migrations/0001_first.py", "migrations"])
+def test_a_deleted_first_migration_is_written_anew(draft, tmp_path, deleted):
+    path = tmp_path / "inn" / deleted
+    shutil.rmtree(path) if path.is_dir() else path.unlink()
+    file, notes = draft(rooms(), "first")
+    assert (file.name, notes) == ("0001_first.py", [])
+    assert "create_chassis_tables()" in file.read_text()
+    assert draft(rooms()) == (None, [])
+    assert draft(rooms(floor=sa.Column(sa.Integer)))[0].name == "0002_a_change.py"
