@@ -8,6 +8,7 @@ import os
 import subprocess
 from collections.abc import Collection
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from chassis.contracts import rules
@@ -15,7 +16,7 @@ from chassis.contracts.snapshot import FILE, Snapshot
 from quicksand.base import text
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.errors import StackError
-from quicksand.contracts import messages
+from quicksand.contracts import examples, messages
 
 ORIGINAL = "QUICKSAND_COPY_OF"  # in a copy without `.git`, this variable names the original checkout
 
@@ -26,7 +27,7 @@ def check(code: Snapshot, accept: Collection[str] = (), root: Path = CHECKOUT) -
     `accept` names the payloads (events, effects, timers) whose breaking changes the user accepts. If a project has no
     contracts file yet, its existing problems are recorded as known, and only ever cause warnings.
     """
-    parents, own = baselines(root), generated(root)
+    parents, own = baselines(root, code), generated(root)
     messages.reject_unknown(accept, code, *parents)
     lists = [own, *parents] if own else parents
     accepted, known = {key for each in lists for key in each.accepted}, {key for each in lists for key in each.known}
@@ -68,14 +69,14 @@ def intact(root: Path = CHECKOUT) -> Snapshot | None:
     return snapshot
 
 
-def baselines(root: Path = CHECKOUT) -> list[Snapshot]:
+def baselines(root: Path = CHECKOUT, code: Snapshot | None = None) -> list[Snapshot]:
     """Return the contracts to compare with: those of HEAD and, during a merge, of MERGE_HEAD.
 
     If neither commit has the file, use the last committed version, or else the file in the working tree. Raises
     `StackError` for a damaged file, or a repository that git cannot read, because falling back to another version would
-    let some breaking changes pass.
+    let some breaking changes pass. The examples of `new-service` that `code` replaces are left out.
     """
-    parents = [_snapshot_at(commit, root) for commit in ("HEAD", "MERGE_HEAD")]
+    parents = [_snapshot_at(commit, root, code) for commit in ("HEAD", "MERGE_HEAD")]
     if not any(parents) and (
         deletion := _git(root, "rev-list", "-1", "--ignore-missing", "HEAD", "--", FILE).decode().strip()
     ):
@@ -91,12 +92,14 @@ def _came_by_merge(root: Path) -> bool:
     return bool(theirs and theirs == _blob("HEAD", root) and not _blob("HEAD^1", root))
 
 
-def _snapshot_at(commit: str, root: Path) -> Snapshot | None:
+def _snapshot_at(commit: str, root: Path, code: Snapshot | None = None) -> Snapshot | None:
     if not (blob := _blob(commit, root)):
         return None
     content = _git(root, "cat-file", "blob", blob)
     if snapshot := _parse(content):
-        return snapshot
+        changed = (name for name in snapshot.services if code and code.own(name) != snapshot.own(name))
+        replaced = [name for name in changed if examples.is_example(name, commit, partial(_git, root))]
+        return examples.without(snapshot, replaced)
     name = _git(root, "rev-parse", "--short", commit).decode().strip()
     damage = "has conflict markers" if b"<<<<<<< " in content else "is unreadable"
     raise StackError(f"{FILE} {damage} in commit {name}: repair it or restore an earlier version, and commit that")

@@ -47,7 +47,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
         return
     code = replace(code, accepted=generated.accepted if generated else [], known=[])
     stored = _load(stack)
-    old = stored or (next(iter(committed.baselines(root)), None) if _has_data(stack) else None)
+    old = stored or (next(iter(committed.baselines(root, code)), None) if _has_data(stack) else None)
     found = rules.unaccepted(old or Snapshot(), code, accept)
     if old and (breaks := rules.breaks(old, found)):
         messages.reject_unknown(accept, old, code)

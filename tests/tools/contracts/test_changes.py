@@ -18,7 +18,7 @@ from chassis.messaging import Contract, Event
 from chassis.timers import Timer
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
-from quicksand.contracts import committed, deployed
+from quicksand.contracts import committed, deployed, examples
 from quicksand.contracts.describing import describe
 from quicksand.dev.scaffold import trial
 from quicksand.stack import Component, Stack
@@ -188,6 +188,36 @@ def test_a_change_that_may_be_safe_is_only_warned_about(repository, case):
     *versions, message = WARNED[case]
     [warning] = [warning for version in versions for warning in repository.commit(version)]
     assert message in warning
+
+
+@pytest.fixture
+def example(repository):
+    """The code of `ride`, which `new-service` has just written."""
+    file = repository.root / "services/ride/ride/events.py"
+    file.parent.mkdir(parents=True)
+    file.write_text("# an example\n")
+    examples.mark(file.parents[1])
+    return file
+
+
+@pytest.mark.parametrize("replacement", [stored(Effect, kind="book"), stored(Effect, tip=int)])
+def test_a_committed_example_is_replaced_without_an_acceptance(repository, example, replacement):
+    repository.commit(stored(Effect))
+    example.write_text("# mine\n")
+    assert repository.commit(replacement) == []
+    assert all(each.earlier == [] for each in committed.generated(repository.root).payloads.values())
+    repository.rejects(stored(Effect, kind="other"), "no longer has it")
+
+
+def test_an_example_that_was_edited_before_its_commit_is_history(repository, example):
+    example.write_text("# mine\n")
+    repository.commit(stored(Effect))
+    repository.rejects(stored(Effect, kind="book"), "no longer has it")
+
+
+def test_an_examples_event_is_history_for_a_service_that_is_none(repository, example):
+    repository.commit(both(tip=int))
+    repository.rejects(both(tip=str), "wallet cannot read what ride wrote before")
 
 
 def test_an_existing_problem_stays_a_warning_and_hides_no_new_one(repository):

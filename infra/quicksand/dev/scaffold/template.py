@@ -8,17 +8,18 @@ from pathlib import Path
 import yaml
 
 from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT
+from quicksand.contracts import examples
 from quicksand.dev.scaffold.answers import Answers
 from quicksand.dev.scaffold.trial import Trial
 
 TEMPLATE = (KIT / "infra" / "templates" / "service").relative_to(CHECKOUT).as_posix()
 MANUAL = (KIT / "docs").relative_to(CHECKOUT).as_posix()
-RECORD = ".copier-answers.yml"
 LOCK = "requirements.txt"
 
 
 def make(trial: Trial, answers: Answers) -> None:
     fill(trial, TEMPLATE, asdict(answers))
+    examples.mark(trial.root / "services" / answers.name)
 
 
 def fill(trial: Trial, source: str, answers: dict[str, object]) -> None:
@@ -41,7 +42,7 @@ def _as_argument(value: object) -> str:
 
 def made_from(folder: Path) -> Answers | None:
     """Return the answers that a service was created from; `None` if it is hand-written or from an older template."""
-    file = folder / RECORD
+    file = folder / examples.RECORD
     if not file.is_file():
         return None
     recorded, names = yaml.safe_load(file.read_bytes()), {field.name for field in fields(Answers)}
