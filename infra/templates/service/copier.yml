@@ -5,15 +5,16 @@ _envops: {keep_trailing_newline: true, trim_blocks: true, lstrip_blocks: true}
 
 name: {type: str, help: "The service's name, a Python package: shipping"}
 listens_to: {type: json, help: "The events that it consumes, if any, each with its type, publisher, vhost and fields"}
-emits: {type: str, help: "The event that it publishes: shipment.dispatched.v1"}
+emits: {type: str, help: "The event that it publishes, if any: shipment.dispatched.v1"}
 effect: {type: str, default: "", help: "Whom it calls in the outside world, if anybody: carrier"}
 thing: {type: str, help: "What one of its rows is called: shipment"}
 things: {type: str, help: "What several are called: shipments"}
 port_offset: {type: int, help: "The first of its ports in a native stack: 60"}
+routes: {type: bool, default: true, help: "Whether it has an HTTP API"}
 
 # Derived values, which are not asked.
 manual: {type: str, when: false, default: docs}  # its folder, from the project's root
-done: {type: str, when: false, default: "{{ emits.split('.')[1] }}"}
+done: {type: str, when: false, default: "{{ emits.split('.')[1] if emits else 'done' }}"}
 refused: {type: str, when: false, default: "{{ 'rejected' if done == 'refused' else 'refused' }}"}
 Thing: {type: str, when: false, default: "{{ thing | capitalize }}"}
 Effect: {type: str, when: false, default: "{{ effect | capitalize }}"}

@@ -3,7 +3,7 @@
 import pytest
 
 from new_project.conftest import NAME
-from outside.checkout import python
+from outside.checkout import python, run
 from outside.project import made, quicksand
 
 pytestmark = pytest.mark.long
@@ -25,6 +25,44 @@ def test_new_services_and_the_starters_pass_their_tests(inn):
     assert "14 passed" in quicksand(inn, "test", "services")
     python(inn, "-m", "ruff", "check")
     python(inn, "-m", "ruff", "format", "--check")
+
+
+@pytest.mark.parametrize(
+    "options",
+    [(), ("--effect", "printer"), ("--emits", "note.written", "--no-routes")],
+    ids=["plain", "effect", "emits"],
+)
+def test_a_service_that_consumes_gets_only_what_was_asked_for(inn, options):
+    quicksand(inn, "new-service", "audit", "--listens-to", "booking.confirmed,booking.cancelled", *options)
+    try:
+        assert not [*inn.glob("services/audit/**/*api.py")]
+        assert ('"writer": "audit"' in (inn / "docs/contracts.json").read_text()) == bool(options)
+        quicksand(inn, "test", "services/audit", "tests/test_system.py")
+        python(inn, "-m", "ruff", "check")
+        assert quicksand(inn, "new-migration", "audit", "again") == NO_MIGRATION
+    finally:
+        quicksand(inn, "remove-service", "audit")
+
+
+def test_a_committed_example_is_replaced_with_its_first_migration(tmp_path):
+    project = made(tmp_path / f"{NAME}-replaced")
+    quicksand(
+        project, "new-service", "door", "--listens-to", "booking.confirmed", "--emits", "key.cut", "--effect", "smith"
+    )
+    run(project, "git", "add", "--all")
+    run(project, "git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example", "commit", "-m", "door")
+    package = project / "services/door/door"
+    for name, old, new in (
+        ("events.py", "key.cut", "key.issued"),
+        ("events.py", "booking.confirmed", "booking.requested"),
+        ("effects.py", 'kind="smith"', 'kind="issue"'),
+        ("models.py", "note: Mapped[str | None]", "note: Mapped[str | None]\n    floor: Mapped[int]"),
+    ):
+        (package / name).write_text((package / name).read_text().replace(old, new))
+    (package / "migrations/0001_first.py").unlink()
+
+    assert "migrations/0001_first.py" in quicksand(project, "new-migration", "door", "first")
+    assert quicksand(project, "generate") == ""
 
 
 def test_the_starters_migrations_fit_its_models(inn):

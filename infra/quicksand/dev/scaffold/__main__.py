@@ -21,10 +21,8 @@ def main() -> None:
         if arguments.command == "new" and (arguments.source is not None or arguments.replace_copy):
             _with_engine(arguments)
         elif arguments.command == "new":
-            answers = Answers.parse(
-                arguments.name, arguments.listens_to, arguments.emits, arguments.effect, arguments.names
-            )
-            commands.new(answers, dry_run=arguments.dry_run)
+            given = (arguments.name, arguments.listens_to, arguments.emits, arguments.effect, arguments.names)
+            commands.new(Answers.parse(*given, routes=not arguments.no_routes), dry_run=arguments.dry_run)
         elif arguments.command == "export":
             commands.export(arguments.name, home.expanded(arguments.destination).absolute(), arguments.chassis)
         elif arguments.command == "debug":
@@ -38,8 +36,8 @@ def main() -> None:
 
 
 def _with_engine(arguments: Namespace) -> None:
-    if arguments.emits or arguments.effect or arguments.names:
-        sys.exit("an engine has its own events and calls: leave out --emits, --effect and --names")
+    if arguments.emits or arguments.effect or arguments.names or arguments.no_routes:
+        sys.exit("an engine has its own events and calls: leave out --emits, --effect, --names and --no-routes")
     given = (arguments.name, arguments.source or "", arguments.listens_to)
     if arguments.replace_copy:
         commands.replace_copy(Plan.of_copy(*given), dry_run=arguments.dry_run)
@@ -72,11 +70,12 @@ def _parser() -> Parser:
     new.add_argument(
         "--listens-to",
         metavar="EVENT,..",
-        help="events to consume: the first creates a row, the others update it (none)",
+        help="events to consume: the first creates a row, the others update it; without --emits, it only consumes",
     )
     new.add_argument("--from", dest="source", metavar="SERVICE", help="use the engine of this service of Quicksand's")
     new.add_argument("--replace-copy", action="store_true", help="with --from: move a copy of 1.5.0 to the engine")
-    new.add_argument("--emits", metavar="EVENT", help="the event to publish, such as shipment.dispatched (<name>.done)")
+    new.add_argument("--emits", metavar="EVENT", help="the event to publish, such as shipment.dispatched")
+    new.add_argument("--no-routes", action="store_true", help="with --listens-to and --emits: no HTTP API")
     new.add_argument("--effect", metavar="WHOM", help="the external system to call, such as carrier")
     new.add_argument("--names", metavar="ONE,SEVERAL", help="singular and plural name of its rows (from --emits)")
     return parser

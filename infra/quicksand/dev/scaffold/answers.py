@@ -50,7 +50,10 @@ class PublishedEvent(TypedDict):
 
 @dataclass(frozen=True)
 class Answers:
-    """The answers to infra/templates/service/copier.yml. `thing` and `things` name a row, in singular and plural."""
+    """The answers to infra/templates/service/copier.yml. `thing` and `things` name a row, in singular and plural.
+
+    `emits` is empty for a service that only consumes.
+    """
 
     name: str
     listens_to: list[PublishedEvent]
@@ -59,17 +62,29 @@ class Answers:
     thing: str
     things: str
     port_offset: int
+    routes: bool
 
     @classmethod
     def parse(
-        cls, name: str, listens_to: str | None, emits: str | None, effect: str | None, names: str | None = None
+        cls,
+        name: str,
+        listens_to: str | None,
+        emits: str | None,
+        effect: str | None,
+        names: str | None = None,
+        *,
+        routes: bool = True,
     ) -> Answers:
         """Validate the arguments. Raises `StackError` for an invalid or taken name, or an event without a publisher."""
         check_service_name(name)
         consumed, emitted = published_events(listens_to) if listens_to else [], new_event(emits or f"{name}.done")
         thing, things = _names(names, emitted)
         taken = {name, thing, emitted.partition(".")[0]}
-        return cls(name, consumed, emitted, _effect(effect, taken), thing, things, free_port_offset())
+        if not (routes or consumed):
+            raise StackError("a service without routes needs an event to consume: add --listens-to")
+        if consumed and not emits:
+            emitted, routes = "", False
+        return cls(name, consumed, emitted, _effect(effect, taken), thing, things, free_port_offset(), routes)
 
 
 def check_service_name(name: str) -> None:
