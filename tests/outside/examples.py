@@ -7,7 +7,7 @@ from pathlib import Path
 from quicksand.base.checkout import CHECKOUT
 
 PAGE = CHECKOUT / "docs" / "how-to" / "services.md"
-BLOCK = re.compile(r"^```(python|diff)\n# ([\w/.]+)(, a new file)?\n(.*?)^```", re.MULTILINE | re.DOTALL)
+BLOCK = re.compile(r"^```(python|diff|toml|yaml)\n# ([\w/.]+)(, a new file)?\n(.*?)^```", re.MULTILINE | re.DOTALL)
 SIDECAR_SECTION = re.compile(r"^## In a sidecar\n.*?(?=^## )", re.MULTILINE | re.DOTALL)
 
 
@@ -24,7 +24,7 @@ class Example:
         """Do what a reader does. Fails if the file is not as the page says."""
         file = service / self.file
         if self.is_new:
-            file.parent.mkdir(exist_ok=True)
+            file.parent.mkdir(parents=True, exist_ok=True)
             file.write_text(self.text)
             return
         text = file.read_text()
@@ -39,7 +39,8 @@ def of_page(source: Path = PAGE) -> list[Example]:
     """All of them, in the page's order, except those for a sidecar, which is in another project."""
     page = SIDECAR_SECTION.sub("", source.read_text())
     found = [Example(file, text, bool(new), kind == "diff") for kind, file, new, text in BLOCK.findall(page)]
-    assert len(found) == page.count("```python") + page.count("```diff"), "a block does not name its file"
+    code = [each for each in found if each.is_diff or each.file.endswith(".py")]
+    assert len(code) == page.count("```python") + page.count("```diff"), "a block does not name its file"
     return found
 
 

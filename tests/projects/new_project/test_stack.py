@@ -48,8 +48,8 @@ async def note_page(event: PagerSent, changes: Changes) -> None:
 
 
 def example(page, holding):
-    """The manual's block of TOML that has this text."""
-    blocks = re.findall(r"```toml\n(.*?) *```", (CHECKOUT / "docs" / page).read_text(), re.DOTALL)
+    """The manual's block of TOML or YAML that has this text."""
+    blocks = re.findall(r"```(?:toml|yaml)\n(.*?) *```", (CHECKOUT / "docs" / page).read_text(), re.DOTALL)
     return next(block for block in blocks if holding in block)
 
 
@@ -88,8 +88,7 @@ def project(tmp_path_factory):
     write(services / "carrier/pyproject.toml", '[project]\nname = "carrier"\nversion = "1"\n')
     write(services / "carrier/carrier/__init__.py", "")
     write(services / "carrier/carrier/__main__.py", CARRIER)
-    provider = (CHECKOUT / "services/provider/compose.yml").read_text()
-    write(services / "carrier/compose.yml", provider.replace("provider", "carrier").replace("PROVIDER", "CARRIER"))
+    write(services / "carrier/compose.yml", example("how-to/simulators.md", "hostname: carrier"))
     edit(services / "slot/service.toml", ("depends_on = []", 'depends_on = ["carrier"]'))
 
     write(project / "config/postgresql.conf", "work_mem = 5MB")
