@@ -6,6 +6,7 @@ command also resolves conflicts in generated text, and separates services that h
 """
 
 import difflib
+import gc
 import os
 from collections.abc import Iterator
 from contextlib import suppress
@@ -16,7 +17,7 @@ from types import ModuleType
 from chassis.contracts.snapshot import FILE
 from launcher import write
 from quicksand.base import extras
-from quicksand.base.checkout import CHECKOUT, KIT, version
+from quicksand.base.checkout import CHECKOUT, KIT, VENV, version
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
 from quicksand.base.project import PROJECT
@@ -28,6 +29,7 @@ COMMAND = "quicksand generate"
 ACCEPT = "allow a breaking change of this event, effect or timer; repeatable"
 WITH = "from now on, also write these files; repeatable"
 SHOWN_LINES = 20
+WARNINGS = VENV / "generate-warnings.txt"
 GENERATORS = (
     "quicksand.dev.generate.contracts",
     "quicksand.dev.generate.env",
@@ -66,7 +68,7 @@ def main() -> None:
         extras.add(name)
     try:
         dependencies.update()
-        _check_contracts(arguments.accept)
+        warnings = _check_contracts(arguments.accept)
         _renew_topology()
         files, stale = generated()
     except Exception:
@@ -81,14 +83,27 @@ def main() -> None:
     _reject_conflicts()
     from quicksand.dev.generate import limits  # noqa: PLC0415  see the docstring
 
-    for warning in (*limits.of_checkout(), *dependencies.warnings(), *_branched_migrations()):
-        print(f"warning: {warning}")
+    _print_new([*warnings, *(f"warning: {each}" for each in (*limits.of_checkout(), *dependencies.warnings()))])
+    for problem in _branched_migrations():
+        print(f"warning: {problem}")
+
+
+def _print_new(warnings: list[str]) -> None:
+    """Print the warnings that the previous run in this clone did not have."""
+    if not VENV.is_symlink():  # else this is a temporary copy, whose output the user does not see
+        shown = WARNINGS.read_text(encoding="utf-8").splitlines() if WARNINGS.exists() else []
+        with suppress(OSError):
+            WARNINGS.write_text("\n".join(warnings), encoding="utf-8")
+        warnings = [each for each in warnings if each not in shown]
+    for warning in warnings:
+        print(warning)
 
 
 def _check() -> None:
     if outdated := dependencies.drift():  # check first, because the imports below may need a library that is not locked
         raise SystemExit(f"{outdated} is out of date: {COMMAND}")
-    _check_contracts(accept=[])
+    for warning in _check_contracts(accept=[]):
+        print(warning)
     if lines := [*_branched_migrations(), *drift()]:
         raise SystemExit("\n".join(lines))
 
@@ -106,15 +121,17 @@ def _branched_migrations() -> Iterator[str]:
             yield f"services/{service}/{service}/migrations: {error}"
 
 
-def _check_contracts(accept: list[str]) -> None:
-    """Check the contracts before any file is written, so that a breaking change leaves the tree as it is."""
+def _check_contracts(accept: list[str]) -> list[str]:
+    """Check the contracts before any file is written, so that a breaking change leaves the tree as it is.
+
+    Returns their warnings.
+    """
     from quicksand.dev.generate import contracts  # noqa: PLC0415  see `main`
 
     snapshot, warnings = contracts.checked(accept)
-    for warning in warnings:
-        print(warning)
     if accept:
         _update(CHECKOUT / FILE, snapshot.dump().encode())
+    return warnings
 
 
 def _renew_topology() -> None:
@@ -198,6 +215,7 @@ def _lines(content: bytes) -> list[str]:
 
 
 if __name__ == "__main__":
+    gc.disable()  # a short process, most of which is imports
     try:
         main()
     except StackError as error:
