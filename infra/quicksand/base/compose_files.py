@@ -25,7 +25,7 @@ OWN = "services/*/compose.yml"  # hand-written files in the services' folders, w
 REPLACED = ("command", "entrypoint", "test")
 
 
-class _Loader(yaml.SafeLoader):
+class _Loader(yaml.CSafeLoader):
     """Reads Compose's `!override` and `!reset` as plain values."""
 
 

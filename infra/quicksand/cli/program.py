@@ -1,5 +1,6 @@
 """The entry point of `quicksand COMMAND ..`: finds the command, prepares its environment, and runs its module."""
 
+import gc
 import os
 import runpy
 import sys
@@ -19,11 +20,13 @@ HELP = {"help", "--help", "-h"}
 INSTALL = "--install"  # `help COMMAND --install` installs the libraries that the command's full help needs
 OWN_VERSION = {"init", "upgrade", "completion"}  # these commands never switch to a project's pinned version
 UNREADABLE = "the working directory cannot be read ({}): change to another one"
+GC_THRESHOLD = 100_000  # objects; imports create little garbage, and the default spends a fifth of their time on it
 FIRST_COMMANDS = {"up", "demo"}  # a new user's first commands; they print a hint from `hints` even on success
 
 
 def main(*, in_container: bool = False) -> None:
     """Run the command and exit with its status, or with 2 if it does not exist or cannot run here."""
+    gc.set_threshold(GC_THRESHOLD)
     try:
         with output.may_close(), _explain_file_errors():
             _dispatch(sys.argv[1:] or ["help"], in_container=in_container)

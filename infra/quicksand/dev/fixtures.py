@@ -1,20 +1,18 @@
 """A pytest plugin for a project's tests: a temporary Postgres for a service, and a running stack for a saga."""
+# ruff: noqa: PLC0415  each fixture imports what it needs, so that other tests start faster
 
+import gc
 import os
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Generator, Iterator
 from contextlib import ExitStack
+from typing import TYPE_CHECKING
 
-import aiohttp
 import pytest
 
-from quicksand.base.project import PROJECT
-from quicksand.clients.client import Client
-from quicksand.clients.tokens import Tokens
-from quicksand.clients.user import User
-from quicksand.dev.applications import scratch_applications
-from quicksand.dev.stacks import verified_stack
-from quicksand.runtimes.native import NativeStack
-from quicksand.runtimes.native.temporary import temporary_postgres
+if TYPE_CHECKING:
+    from quicksand.clients.tokens import Tokens
+    from quicksand.clients.user import User
+    from quicksand.runtimes.native import NativeStack
 
 pytest_plugins = ["quicksand.system_fixtures"]
 
@@ -24,6 +22,17 @@ for name in [name for name in os.environ if name.startswith("PG")]:
     del os.environ[name]  # the caller's psql settings must not affect the tests' connections
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Import the tests without garbage collection, and exempt what was imported from later collections."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
+
+
 @pytest.fixture(scope="session")
 def stack() -> Iterator[NativeStack]:
     """A running `Stack` with all servers and services, on the native runtime.
@@ -31,6 +40,9 @@ def stack() -> Iterator[NativeStack]:
     After the last test, `quicksand verify` must pass, and the stack is deleted with its data. `KEEP_STACK=1` leaves the
     stack running for the next run. `TEST_STACK` sets the stack's name. A sidecar gets a scratch database.
     """
+    from quicksand.base.project import PROJECT
+    from quicksand.dev.applications import scratch_applications
+    from quicksand.dev.stacks import verified_stack
 
     def up(stack: NativeStack, _: object) -> None:
         stack.prepare()
@@ -47,6 +59,8 @@ def tokens(stack: NativeStack) -> Tokens:
     `tokens.of("ann", scope="admin")` returns a token, and `tokens.header("ann")` a dict with the `Authorization`
     header.
     """
+    from quicksand.clients.tokens import Tokens
+
     return Tokens.load(stack.name)
 
 
@@ -63,6 +77,11 @@ async def user(stack: NativeStack, tokens: Tokens) -> AsyncIterator[User]:
         await user.until(f"/bookings/{booking['id']}", status="confirmed")
     ```
     """
+    import aiohttp
+
+    from quicksand.clients.client import Client
+    from quicksand.clients.user import User
+
     async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=REQUEST_SECONDS)) as http:
         yield User(Client(http, stack.url("edge"), tokens), "test")
 
@@ -72,5 +91,7 @@ if "TEST_DATABASE_URL" not in os.environ:
     @pytest.fixture(scope="session")
     def database_address() -> Iterator[str]:
         """The Postgres in which `chassis.fixtures` creates databases, so that a service's own tests need no stack."""
+        from quicksand.runtimes.native.temporary import temporary_postgres
+
         with temporary_postgres() as address:
             yield address

@@ -31,7 +31,7 @@ OWN = [
 
 FOREIGN = [
     Metric(name, "counter" if name.endswith("_total") else "gauge", (), meaning, source)
-    for source, metrics in yaml.safe_load(Path(__file__).with_name("foreign.yml").read_text()).items()
+    for source, metrics in yaml.load(Path(__file__).with_name("foreign.yml").read_text(), yaml.CSafeLoader).items()
     for name, meaning in metrics.items()
 ]
 

@@ -164,7 +164,7 @@ def own_servers(tools: str) -> str:
 
 
 def _tools_on_own_servers(tools: str) -> str:
-    defaults = yaml.safe_load(tools)["services"]["tools"]["environment"]
+    defaults = compose_files.parsed(tools)["services"]["tools"]["environment"]
     kept = {key: value for key, value in defaults.items() if key not in OUR_TOOLS_ADDRESSES}
     variables = "".join(f"      {key}: {json.dumps(str(value))}\n" for key, value in kept.items())
     return f"""
@@ -188,7 +188,7 @@ def _on_own_servers(one: Service) -> str:
     remove single variables.
     """
     name = one.name
-    bases = yaml.safe_load((KIT / compose_files.COMMON).read_text())["services"]
+    bases = compose_files.parsed((KIT / compose_files.COMMON).read_text())["services"]
     common = bases["service"]["environment"] | (bases["spooling"]["environment"] if _spools(one) else {})
     kept = {key: value for key, value in (common | _variables(one)).items() if key not in OUR_ADDRESSES}
     # Leave out variables without a value, except those in `pass_env`: they would unset the value from an `env_file`.

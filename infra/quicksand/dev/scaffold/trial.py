@@ -37,7 +37,8 @@ class Trial:
         """Copy the checkout for the duration of the block."""
         with TemporaryDirectory(prefix="quicksand-") as directory:
             root = Path(directory) / "quicksand"
-            shutil.copytree(CHECKOUT, root, ignore=left_out, symlinks=True)
+            # Keep the bytecode, or each program in the copy would compile the tools and the chassis again.
+            shutil.copytree(CHECKOUT, root, ignore=lambda *found: left_out(*found) - {"__pycache__"}, symlinks=True)
             (root / ".venv").symlink_to(CHECKOUT / ".venv")
             yield cls(root, _hashes(root))
 
