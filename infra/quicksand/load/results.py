@@ -21,6 +21,7 @@ from quicksand.metrics.load import Result
 from quicksand.observe.slos import Objective
 
 FILE = "results.json"
+PAUSED = "paused_seconds"  # the key of the time for which the host stood still
 PLACE = metrics.load.DEFAULT_START
 OFFERED, ACCEPTED, FINISHED = (f"{what}_{SUBJECTS}_per_second" for what in ("offered", "accepted", "finished"))
 SATURATED_CPU, SATURATED_LAG_SECONDS = 0.85, 0.5

@@ -19,7 +19,7 @@ from quicksand.base.failures import Failures
 from quicksand.clients.addresses import Addresses
 from quicksand.clients.history import Recorder, stream
 from quicksand.clients.polling import polls
-from quicksand.load import calibrate, record, resources, results, sagas, series
+from quicksand.load import calibrate, pauses, record, resources, results, sagas, series
 from quicksand.load.direct import set_up
 from quicksand.load.interruption import notify
 from quicksand.load.manifest import manifest
@@ -33,7 +33,7 @@ from quicksand.load.words import SUBJECTS
 from quicksand.observe.boards.kit import Panel
 from quicksand.stack import Stack, StackError
 from quicksand.verify import checks, live
-from quicksand.verify.bounds import Bounds
+from quicksand.verify.bounds import UNBOUNDED, Bounds
 
 LOCUSTFILE = Path(__file__).with_name("locustfile.py")
 SAMPLE_SECONDS = 10.0
@@ -112,20 +112,23 @@ async def _measure(
     samples: list[Sample] = []
     tracker, since = sagas.of_project(target.stack, plan), datetime.now(UTC)
     sampling = asyncio.create_task(_sample_forever(target.stack, samples))
-    try:
-        checks = await load
-    finally:
-        sampling.cancel()
-        await asyncio.gather(sampling, return_exceptions=True)  # let the sampler close its connections
-    if plan.interrupted:
-        await _wait_for_primary(target.stack)
-    async with ResourceSampler(target.stack) as system, tracker:  # reconnect: another node may be the primary by now
-        started = float((directory / "started").read_text())
-        backlog = await _backlog(tracker, plan)
-        after = await system.sample()
-        await record.write_sagas(directory, tracker.rows(started))
-        events, content = await system.events(since)
+    with pauses.watching(directory / TOLD) as paused:
+        try:
+            checks = await load
+        finally:
+            sampling.cancel()
+            await asyncio.gather(sampling, return_exceptions=True)  # let the sampler close its connections
+        if plan.interrupted:
+            await _wait_for_primary(target.stack)
+        # Reconnect, because another node may be the primary by now.
+        async with ResourceSampler(target.stack) as system, tracker:
+            started = float((directory / "started").read_text())
+            backlog = await _backlog(tracker, plan)
+            after = await system.sample()
+            await record.write_sagas(directory, tracker.rows(started))
+            events, content = await system.events(since)
     found = results.figures(directory)
+    found[results.PAUSED] = sum(paused)
     found |= {"backlog_seconds": backlog, "started": started, "events": events, "event_bytes": content}
     found["system"] = resources.consumption([before, *samples, after])
     if not has_experiment and backlog is not None and not plan.interrupted:
@@ -145,8 +148,10 @@ async def conclude(target: Target, directory: Path, found: dict[str, Any], retry
     If `verify` reaches no result, it is retried for `retry_seconds`. A result is final, whether it passes or fails.
     """
     plan, deadline = Plan.read(directory / "plan.json"), time.monotonic() + retry_seconds
+    # Liveness is measured by the wall clock, so its limits do not apply to a host that stood still.
+    bounds = UNBOUNDED if found.get(results.PAUSED) else Bounds(plan.profile.gates.unasked, plan.profile.gates.gap)
     # Clients recover before the servers do. A former primary even accepts connections before it stops to be rewound.
-    while (verified := await _verify(target, directory, plan)) is None and time.monotonic() < deadline:
+    while (verified := await _verify(target, directory, plan, bounds)) is None and time.monotonic() < deadline:
         print(f"trying verify again in {RETRY_SECONDS:.0f} s", file=sys.stderr)
         await asyncio.sleep(RETRY_SECONDS)
     found = found | {"interrupted": plan.interrupted}
@@ -263,10 +268,9 @@ async def _backlog(tracker: sagas.Sagas, plan: Plan) -> float | None:
     return None if latest is None else max(0.0, latest - ended)
 
 
-async def _verify(target: Target, directory: Path, plan: Plan) -> dict[str, Any] | None:
+async def _verify(target: Target, directory: Path, plan: Plan, bounds: Bounds) -> dict[str, Any] | None:
     """Run `verify` with the run's client history, and return its report; `None` if it could not check."""
-    addresses, gates, history = Addresses.load(target.stack.name), plan.profile.gates, stream(directory / TOLD)
-    bounds = Bounds(gates.unasked, gates.gap)
+    addresses, history = Addresses.load(target.stack.name), stream(directory / TOLD)
     try:
         if plan.verify_since:
             report = await live.run(addresses, history, since=plan.verify_since, wait_seconds=None, bounds=bounds)

@@ -7,7 +7,7 @@ from typing import Any, Literal
 
 from quicksand.load.cpu import ELSEWHERE
 from quicksand.load.profiles import Gates
-from quicksand.load.results import ACCEPTED, OFFERED, saturated
+from quicksand.load.results import ACCEPTED, OFFERED, PAUSED, saturated
 from quicksand.load.sagas import NO_EVENT, NO_EVENTS, NONE_FOUND
 from quicksand.load.script import FILE, NO_SUCCESSFUL_END
 from quicksand.load.series import Alert
@@ -102,11 +102,7 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     """
     interrupted = results.get("interrupted", False)
     doubts = [f"the load ran for {results['seconds']:.0f} s before the interruption"] if interrupted else []
-    generator = results["generator"]
-    if generator["dropped"] and not gates.drops:
-        doubts.append(f"{generator['dropped']} virtual users were dropped: the generator could not keep up")
-    if not gates.drops and (message := saturated(generator)):
-        doubts.append(message)
+    doubts += _generator_doubts(gates, results)
     if not results["requests"]:
         doubts.append("no request was sent")
     elif not results[OFFERED]:
@@ -128,6 +124,17 @@ def judge(gates: Gates, results: dict[str, Any], verified: dict[str, Any] | None
     rows = verified["invariants"] if verified else ()
     incomplete = [row["number"] for row in rows if row.get("unchecked") or not row.get("checked", True)]
     return Verdict(checks, doubts, broken, results["faults"], noise, interrupted, notes, incomplete)
+
+
+def _generator_doubts(gates: Gates, results: dict[str, Any]) -> Iterator[str]:
+    generator = results["generator"]
+    if paused := results.get(PAUSED):  # that also explains late and dropped users
+        yield f"the host or this command stood still for {paused:.0f} s, as in a sleep: keep it awake, and run again"
+    elif not gates.drops:
+        if generator["dropped"]:
+            yield f"{generator['dropped']} virtual users were dropped: the generator could not keep up"
+        if message := saturated(generator):
+            yield message
 
 
 def _notes(results: dict[str, Any]) -> Iterator[str]:

@@ -4,8 +4,10 @@
 import json
 import os
 import shutil
+import signal
 import subprocess
 import sys
+import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -14,13 +16,15 @@ import pytest
 
 from quicksand.base import keys
 from quicksand.base.checkout import PYTHON
+from quicksand.clients.addresses import Addresses
 from quicksand.clients.tokens import Tokens
 from quicksand.load.__main__ import main
 from quicksand.load.profiles import PROFILES
 from quicksand.load.record import TOLD
 from quicksand.load.runs import RUNS, exclusive_run
 from quicksand.load.verdict import judge
-from quicksand.runtimes.native import NativeStack
+from quicksand.metrics import verdict
+from quicksand.runtimes.native import NativeStack, processes
 from shop.history import client_record
 from shop.history.lines import Placed
 from tools.verify.world import confirmation, harmed, mail_copied
@@ -139,6 +143,27 @@ def test_a_run_can_be_a_background_job_of_a_terminal(stack):
         os.close(keyboard)
         shutil.rmtree(RUNS / name, ignore_errors=True)
     assert done.returncode == 0, done.stdout
+
+
+def test_a_run_across_a_sleep_is_invalid_and_raises_no_alert(stack):
+    name, gap_seconds = f"{NAME}-sleep", 5
+    code = COMMAND.replace("backlog=120", f"backlog=120, gap={gap_seconds}")
+    command = [PYTHON, "-c", code, *WORDS, "--duration", "12", "--id", name, "--stack", stack.name]
+    supervisor = int((stack.layout.root / "supervisord.pid").read_text())
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, start_new_session=True) as run:
+        next(line for line in run.stdout if "users/s" in line)
+        try:
+            processes.freeze(supervisor)
+            time.sleep(1)  # so that an order is in flight
+            os.killpg(run.pid, signal.SIGSTOP)
+            time.sleep(gap_seconds + 2)  # the sleep itself
+        finally:
+            processes.resume(supervisor)
+            os.killpg(run.pid, signal.SIGCONT)
+        said = run.stdout.read()
+    shutil.rmtree(RUNS / name)
+    assert (run.returncode, "invalid: the host or this command stood still" in said) == (3, True), said
+    assert not any(verdict.last(Addresses.load(stack.name).pushgateway).violations.values())
 
 
 def test_a_run_is_not_overwritten_and_serves_others(stack: NativeStack, finished: Path, load: Load) -> None:
