@@ -3,7 +3,7 @@
 import json
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
-from datetime import timedelta
+from datetime import datetime, timedelta
 from uuid import UUID
 
 from quicksand.verify.report import Result
@@ -67,6 +67,7 @@ def _check_keys(facts: Facts, result: Result) -> None:
     result.blame(
         "the idempotency key's stored response does not name its order", {_name(key) for key in keys if _is_stray(key)}
     )
+    result.blame_each(found for key in keys if key.order_id in orders for found in _stored_differences(key, facts))
     used = Counter(key.order_id for key in keys)
     result.blame("the order has more than one idempotency key", {id_ for id_, count in used.items() if count > 1})
     kept = facts.whole.now - KEY_RETENTION
@@ -82,6 +83,21 @@ def _is_stray(key: Key) -> bool:
         return UUID(json.loads(key.answer)["id"]) != key.order_id
     except ValueError, TypeError, KeyError, AttributeError:
         return True
+
+
+def _stored_differences(key: Key, facts: Facts) -> Iterator[tuple[str, str]]:
+    """Compare an order with the caller and the acknowledgement that its idempotency key has stored."""
+    order = facts.orders[key.order_id]
+    if order.customer != key.customer:
+        yield "the order belongs to another customer than its idempotency key", _name(key)
+    if _is_stray(key):
+        return
+    answer = json.loads(key.answer)
+    if (answer.get("total_cents"), answer.get("currency")) != (order.total_cents, order.currency):
+        yield "the stored acknowledgement has another total than the order", _name(key)
+    expiry = answer.get("expires_at")
+    if (first := facts.first_expiry(order)) and (expiry and datetime.fromisoformat(expiry)) != first:
+        yield "the stored acknowledgement has another expiry time than the order", _name(key)
 
 
 def _name(key: Key) -> str:

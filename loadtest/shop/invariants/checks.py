@@ -100,18 +100,17 @@ class Totals:
     waits: Liveness
     paid: Counter[str] = field(default_factory=Counter)
     failed: FailedMails = field(default_factory=FailedMails)
-    has_history: bool = False  # a history without an accepted order proves no more than none
+    covered: Counter[str] = field(default_factory=Counter)
 
     def add(self, found: Facts) -> None:
         self.paid.update(stock.paid_for(found))
         self.failed.add(found)
         self.waits.add(found)
-        self.has_history |= bool(found.record.accepted)
+        self.covered.update(coverage.count(found))
 
     def results(self, *, at_stripe: bool) -> list[Result]:
         """Return the results that span all slices, and what was not checked. `waits` must still be open."""
-        gaps = coverage.gaps(has_history=self.has_history, at_stripe=at_stripe)
-        return [self.waits.result(), self.failed.result(), *gaps]
+        return [self.waits.result(), self.failed.result(), *coverage.gaps(self.covered, at_stripe=at_stripe)]
 
 
 async def _check_all(snapshot: Snapshot) -> AsyncGenerator[Result]:

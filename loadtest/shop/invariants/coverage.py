@@ -1,21 +1,23 @@
-"""Names what the shop's invariants cannot check without a client history, or with Stripe as the provider."""
+"""Names what the shop's invariants have not compared: orders outside the client history, and what Stripe hides."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from quicksand.verify.report import Result
+from shop.invariants.rows import Facts
+from shop.invariants.stock import is_priced
 
 Gaps = Mapping[tuple[int, str], str]  # by an invariant's number and name
 
-WITHOUT_HISTORY: Gaps = {
-    (1, "told"): "what was ordered and acknowledged",
-    (4, "stock"): "whether the stock is what staff have set",
+UNRECORDED: Gaps = {
+    (1, "told"): "what was ordered",
     (9, "indeterminate"): "requests without a response",
-    (11, "liveness"): "stalls",
+    (11, "liveness"): "how long clients waited",
     (12, "endings"): "cancel requests, and whether a fault explains an expiry or an unavailable provider",
-    (13, "prices"): "whether the prices are those that staff have set",
     (14, "reads"): "what clients were shown",
-    (15, "charges"): "whether the card is the customer's",
+    (15, "charges"): "whether order.placed.v1 has the card that the customer gave",
 }
+UNPRICED: Gaps = {(13, "prices"): "whether the prices are those that staff have set"}
 # These need the simulator's request log or its list of charges.
 AT_STRIPE: Gaps = {
     (3, "money"): "at Stripe, stored ids and what a payment waits for",
@@ -25,7 +27,17 @@ AT_STRIPE: Gaps = {
 }
 
 
-def gaps(*, has_history: bool, at_stripe: bool) -> Iterator[Result]:
-    """Yield partial results that only name what was not checked."""
-    for table in [WITHOUT_HISTORY] * (not has_history) + [AT_STRIPE] * at_stripe:
-        yield from (Result(*invariant, unchecked={what}) for invariant, what in table.items())
+def count(facts: Facts) -> Counter[str]:
+    """Count a slice's orders, and those that could not be compared."""
+    unpriced = sum(not is_priced(facts, order) for order in facts.orders.values())
+    unrecorded = len(facts.orders.keys() - facts.record.accepted)
+    return Counter(orders=len(facts.orders), unrecorded=unrecorded, unpriced=unpriced)
+
+
+def gaps(counts: Counter[str], *, at_stripe: bool) -> Iterator[Result]:
+    """Yield partial results that only name what was not checked. `counts` is the sum of `count` over all slices."""
+    found = [(AT_STRIPE, "")] * at_stripe + [(UNRECORDED, "")] * (not counts["orders"])  # all orders may have been lost
+    for table, number in ((UNRECORDED, counts["unrecorded"]), (UNPRICED, counts["unpriced"])):
+        found += [(table, f", for {number:,} of {counts['orders']:,} orders")] if number else []
+    for table, extent in found:
+        yield from (Result(*invariant, unchecked={what + extent}) for invariant, what in table.items())

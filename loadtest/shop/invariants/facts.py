@@ -56,6 +56,12 @@ FIRST_EXPIRIES = """
     SELECT subject, CAST(data ->> 'expires_at' AS timestamptz) FROM outbox
     WHERE subject = ANY($1) AND type = 'order.placed.v1'
 """
+CARDS = """
+    SELECT subject, data ->> 'payment_token' FROM outbox
+    WHERE subject BETWEEN $1 AND $2 AND type = 'order.placed.v1' AND data ->> 'payment_token' <> '[erased]'
+"""
+# Each update raises the version, and no table keeps the earlier prices.
+FIRST_PRICES = "SELECT sku, price_cents, currency FROM products WHERE sku = ANY($1) AND version = 1"
 # The newer columns are read through `to_jsonb`, as above, and only once a refund was requested.
 PAYMENTS = """
     SELECT id, version, status, amount_cents, currency, reason, provider_id,
@@ -200,6 +206,7 @@ async def read_facts(
     wanted = subjects if snapshot.subjects is None else snapshot.subjects
     record, attempts = on_disk.read(snapshot.history.spool, wanted, whole.record)
     challenged = [row["id"] for row in orders if row["action_required_at"]]
+    skus = [*{item["sku"] for row in orders for item in from_json(row["items"])}]
     expired = [row["id"] for row in orders if row["reason"] == "expired"]
     calls = await payment.connection.fetch(CALLS_BEFORE_CANCEL, expired) if expired else []
     stored = {row[0]: rows.Payment(*row) for row in payments}
@@ -218,6 +225,8 @@ async def read_facts(
         published=events.published,
         ends={id_: rows.Ends(*times) for id_, *times in await order.fetch(ENDS, *subjects, whole.since)},
         challenges={id_: rows.Challenge(*rest) for id_, *rest in await payment.fetch(CHALLENGES, *subjects)},
+        cards={row[0]: row[1] for row in await order.fetch(CARDS, *subjects)},
+        first_prices={sku: (cents, currency) for sku, cents, currency in await order.fetch(FIRST_PRICES, skus)},
         first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, challenged)},
         refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
         calls={id_: rows.Calls(*rest) for id_, *rest in calls},

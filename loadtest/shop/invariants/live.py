@@ -71,7 +71,9 @@ class Reading:
     async def check_stock(self, batch: Batch, paid: Counter[str]) -> Result:
         """Invariant 4, for all products. `paid` has the units that the client history's orders have paid for."""
         rows, unchecked = await sold.read_stock(batch.databases["order"], batch.addresses.pushgateway)
-        return replace(stock.check_stock(replace(await self._whole(batch), stock=rows), paid), unchecked=unchecked)
+        result = stock.check_stock(replace(await self._whole(batch), stock=rows), paid)
+        result.unchecked |= unchecked
+        return result
 
     async def check_unknown_keys(self) -> tuple[Result, Result]:
         """Invariants 3 and 15: each recent key at the provider has a payment and an order, which precede any call."""

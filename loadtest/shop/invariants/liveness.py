@@ -1,6 +1,6 @@
 """Invariant 11: unexpected cancellations, and the longest time without an accepted or a confirmed order.
 
-The check covers the orders in the client history. Without a history it covers all orders, and measures no gaps.
+The check covers the orders in the client history. Without a history it covers all orders, but no requests.
 A wait is the time that a client waited for one request or order: its start, its end, and whether it succeeded.
 """
 
@@ -40,11 +40,10 @@ class Liveness:
         self._staged += sum(map(_is_staged_expiry, orders))
         if self._bounds.max_unasked is not None:
             self._names += (f"{id_}: {why}" for id_, why in unexpected.items())
-        if self._recorded:
-            self.add_requests(facts.attempts)
-            judged = [order for order in orders if order.id in unexpected or facts.ended(order.id).confirmed_at]
-            self.add_orders((order for order in judged if not order.action_required_at), facts.ends)
-            self._waits.add("confirmed", (wait for order in judged for wait in _waits_around_bank(order, facts)))
+        self.add_requests(facts.attempts)
+        judged = [order for order in orders if order.id in unexpected or facts.ended(order.id).confirmed_at]
+        self.add_orders((order for order in judged if not order.action_required_at), facts.ends)
+        self._waits.add("confirmed", (wait for order in judged for wait in _waits_around_bank(order, facts)))
 
     def add_requests(self, placed: Iterable[Placed]) -> None:
         """Record each request's wait. The wait succeeds if the request is accepted, or rejected as invalid."""
@@ -71,7 +70,7 @@ class Liveness:
         result = Result(11, "liveness", counts, loud=bool(unexpected))
         if bounds.max_unasked is not None and unexpected > bounds.max_unasked:
             result.blame(f"unexpected cancellations exceed the limit of {bounds.max_unasked}", self._names)
-        for what in GAP_TOLERANCE_SECONDS if self._recorded else ():
+        for what in GAP_TOLERANCE_SECONDS if self._recorded else ("confirmed",):
             seconds = self.gap(what)
             counts[f"s longest without an order {what}"] = round(seconds)
             result.loud |= bounds.max_gap_seconds is None and seconds > STALL_SECONDS

@@ -116,6 +116,7 @@ def check_charges(facts: Facts) -> Result:
 def _charge_violations(facts: Facts, order: Order) -> Iterator[str]:
     placed = facts.record.accepted.get(order.id)
     expected = placed or order
+    card = placed.payment_token if placed else facts.cards.get(order.id)
     for row in facts.requests(order.id):
         if row.command != "charge":
             if order.status == "confirmed":
@@ -123,9 +124,9 @@ def _charge_violations(facts: Facts, order: Order) -> Iterator[str]:
             continue
         if (row.amount_cents, row.currency) != (expected.total_cents, expected.currency):
             yield "the amount sent to the provider differs from the acknowledged total"
-        if placed and row.payment_token != placed.payment_token:
+        if card and row.payment_token != card:
             yield "the payment token sent to the provider differs from the customer's"
-    if placed and placed.payment_token in DECLINED_TOKENS and order.status == "confirmed":
+    if card in DECLINED_TOKENS and order.status == "confirmed":
         yield "confirmed with a card that does not pay"
 
 

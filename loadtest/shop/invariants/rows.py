@@ -11,7 +11,7 @@ from uuid import UUID
 import asyncpg
 
 from quicksand.verify.deliveries import Event
-from shop.history.client_record import Record
+from shop.history.client_record import Price, Record
 from shop.history.lines import Placed
 from shop.history.spellings import address
 from shop.invariants.amounts import format_amount
@@ -281,6 +281,8 @@ class Facts:
     published: dict[str, list[Event]]  # by service, from `whole.since` on
     ends: dict[UUID, Ends]
     challenges: dict[UUID, Challenge]
+    cards: dict[UUID, str]  # the payment token of order.placed.v1, unless it was erased
+    first_prices: dict[str, Price]  # by SKU, for the products that have not been updated since their creation
     first_expiries: dict[UUID, datetime]  # from order.placed.v1, for the orders that needed confirmation
     refunds: dict[UUID, datetime]  # when payment.refunded.v1 was last published
     calls: dict[UUID, Calls]  # only for expired orders

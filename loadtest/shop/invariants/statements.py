@@ -49,6 +49,15 @@ CHARGED_BACK = "CASE status WHEN 'refunded' THEN coalesce(to_jsonb(state) ->> 'c
 # A chargeback may follow a refund.
 REFUNDED = f"""(NOT {CHARGED_BACK}
     OR EXISTS (SELECT FROM outbox WHERE subject = state.id AND type = 'payment.refunded.v1'))"""
+# A charge's outcome is an event, or at Stripe the call that confirms it. A refund or a stored id does not show it.
+# The margin allows for a cancellation that waited for the payment's lock.
+CHARGE_APPLIED = f"""status IN ('captured', 'declined') OR {GIVEN_UP}
+    OR EXISTS (SELECT FROM outbox WHERE subject = state.id
+        AND type IN ('payment.captured.v1', 'payment.action_required.v1'))
+    OR EXISTS (SELECT FROM effects AS later
+        WHERE later.subject = state.id AND later.kind = 'charge' AND later.seq > effects.seq)
+    OR EXISTS (SELECT FROM inbox WHERE subject = state.id AND type = 'order.cancelled.v1'
+        AND handled_at <= effects.done_at + interval '1 second')"""  # noqa: S608  names from this module only
 # An operator has resent the email. Each request to send the email ends with its own event.
 RESENT = "state.id IN (SELECT aggregate_id FROM effects WHERE kind = 'mail' GROUP BY 1 HAVING count(*) > 1)"
 BUYER = ("customer", "total_cents", "currency", "email")
@@ -91,7 +100,7 @@ RULES: Mapping[str, Rules] = {
             "refund": f"status IN ('refund_pending', 'refunded') AND NOT {VOID} AND NOT {BY_HAND}",
         },
         applied={
-            "charge": f"status IN ('captured', 'declined') OR {REFUNDING} OR {GIVEN_UP} OR provider_id IS NOT NULL",
+            "charge": CHARGE_APPLIED,
             "void": f"status = 'voided' OR {REFUNDING}",
             "refund": f"status IN ('refund_pending', 'refunded') OR {OWING} OR {DISPUTED}",
         },
@@ -116,10 +125,10 @@ async def read_statements(connection: Scoped, service: str, since: object) -> li
     queries = [_unpublished(rules, *rule) for rule in rules.published.items()]
     queries += [_contradicted(rules, *rule) for rule in rules.payload.items()]
     queries += [_unrequested(rules, *rule) for rule in rules.requested.items()]
+    queries += [_unapplied(rules, *rule) for rule in rules.applied.items()]
     queries.append(_wrong_partition(rules))
     # Run the queries one by one, because in a UNION Postgres would keep the hash tables of all of them until the end.
-    found = [row for query in queries for row in await connection.fetch(query, since)]
-    return found + [row for rule in rules.applied.items() for row in await connection.fetch(_unapplied(rules, *rule))]
+    return [row for query in queries for row in await connection.fetch(query, since)]
 
 
 def count_statements(facts: Facts) -> Result:
@@ -173,7 +182,8 @@ def _unapplied(rules: Rules, kind: str, condition: str) -> str:
     return f"""
         SELECT 'a {kind} finished, but its result was not applied', 'order ' || subject || ': ' || status
         FROM effects JOIN {rules.table} AS state ON aggregate_id = state.id
-        WHERE effects.kind = '{kind}' AND outcome IN ('done', 'given up') AND ({condition}) IS NOT TRUE
+        WHERE effects.kind = '{kind}' AND outcome IN ('done', 'given up') AND subject >= $1
+          AND ({condition}) IS NOT TRUE
     """  # noqa: S608  names from this module only
 
 

@@ -40,6 +40,11 @@ def check_stock(whole: GlobalFacts, paid: Counter[str]) -> Result:
         result.blame(message, [_describe(row) for row in whole.stock if is_wrong(row)])
     if whole.recorded:
         _against_record(whole, paid, result)
+    selling = {row.sku for row in whole.stock if row.sold or row.reserved}
+    if unknown := len(selling.difference(whole.record.shelf.skus)):
+        result.unchecked.add(
+            f"whether the stock is what staff have set, for {unknown:,} of {len(selling):,} products sold"
+        )
     return result
 
 
@@ -66,15 +71,22 @@ def _describe(row: Stock, put: Collection[int] = ()) -> str:
 
 
 def check_prices(facts: Facts) -> Result:
-    """Invariant 13: each total is the sum of its lines, and equals the acknowledged and the charged amount."""
-    result = Result(13, "prices", {"orders": len(facts.orders), "recomputed": 0})
-    result.blame_each(
-        found for order in facts.orders.values() for found in _price_violations(facts, order, result.counts)
-    )
+    """Invariant 13: each total is the sum of its lines at the prices that were set, as acknowledged and charged."""
+    orders = facts.orders.values()
+    recomputed = sum(is_priced(facts, order) for order in orders)
+    listed = sum(all(item["sku"] in facts.first_prices for item in json.loads(order.items)) for order in orders)
+    result = Result(13, "prices", {"orders": len(orders), "recomputed": recomputed, "listed": listed})
+    result.blame_each(found for order in orders for found in _price_violations(facts, order))
     return result
 
 
-def _price_violations(facts: Facts, order: Order, counts: dict[str, int]) -> Iterator[tuple[str, str]]:
+def is_priced(facts: Facts, order: Order) -> bool:
+    """Whether the client history has the order's prices. The catalogue alone may have lost an acknowledged update."""
+    placed = facts.record.accepted.get(order.id)
+    return placed is not None and all(facts.record.shelf.prices(sku, placed.sent, placed.at) for sku in placed.items)
+
+
+def _price_violations(facts: Facts, order: Order) -> Iterator[tuple[str, str]]:
     items = json.loads(order.items)
     lines = sum(int(item["quantity"]) * int(item["unit_price_cents"]) for item in items)
     if lines != order.total_cents:
@@ -82,11 +94,17 @@ def _price_violations(facts: Facts, order: Order, counts: dict[str, int]) -> Ite
             "the order's total is not the sum of its lines",
             f"{order.id}: total {order.total}, its lines {format_amount(lines, order.currency)}",
         )
+    for item in items:
+        price = (item["unit_price_cents"], order.currency)
+        if price != (listed := facts.first_prices.get(item["sku"], price)):
+            yield (
+                "a line's price differs from the only price that its product has ever had",
+                f"{order.id}: {item['sku']} for {format_amount(*price)}, not {format_amount(*listed)}",
+            )
     if (placed := facts.record.accepted.get(order.id)) is None:
         return
     prices = {sku: facts.record.shelf.prices(sku, placed.sent, placed.at) for sku in placed.items}
     totals = _totals(prices, placed)
-    counts["recomputed"] += bool(totals)
     acknowledged = (placed.total_cents, placed.currency)
     describe = partial(_describe_price, facts, order, placed, totals)
     for item in items:

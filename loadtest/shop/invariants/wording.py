@@ -36,7 +36,9 @@ WORDING = {
         },
     ),
     "endings": Wording("True cancellation reasons", {"cancels answered": "cancel requests acknowledged"}),
-    "prices": Wording("Correct totals", {"recomputed": "recomputed from the client history"}),
+    "prices": Wording(
+        "Correct totals", {"recomputed": "recomputed from the client history", "listed": "from the catalogue"}
+    ),
     "reads": Wording(
         "Read your writes", {"orders": "order reads", "products": "product reads", "stock": "stock reads"}
     ),

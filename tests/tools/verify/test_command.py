@@ -43,6 +43,11 @@ def test_green_is_one_line_per_invariant_and_status_0(world: World) -> None:
     done = verify("--stack", world.stack.name, "--told", str(world.record))
     lines = done.stdout.splitlines()
     marks = dict.fromkeys(range(17), "ok")
+    orders = int(world.stack.sql("SELECT count(*) FROM orders", "orders"))
+    if others := orders - len(client_record.read(world.record).accepted):  # other tests have ordered, too
+        assert f"for {others:,} of {orders:,} orders" in lines[1]
+        marks |= dict.fromkeys((1, 9, 11, 12, 14, 15), "part")
+        marks |= {number: "part" for number in (4, 13) if "not checked" in lines[number]}
     if "the cause of duplicates" in lines[5]:  # another test has killed a service
         assert ", 0 duplicates" not in lines[5]
         marks[5] = "part"

@@ -5,12 +5,11 @@ from faults.mutants.mutant import Mutant
 # The servers agree with each other, and not with what a client has sent or was told.
 UNRECORDED = {
     *("never-stored", "done-though-refused", "key-ignored", "key-means-anything", "replay-of-another"),
-    *("another-address", "another-owner", "another-quantity", "line-dropped"),
-    *("told-total", "told-currency", "told-expiry", "expires-early"),
+    *("another-address", "another-quantity", "line-dropped"),
     *("cancel-forgotten", "no-move.order.pending.cancel-requested", "no-move.order.confirmed.cancel-requested"),
-    *("another-price", "another-currency", "put-forgotten", "price-cached-for-ever"),
+    *("put-forgotten", "price-cached-for-ever"),
     *("stocked-raised", "stock-added", "stock-never-lowered"),
-    *("wrong.order.placed.v1.payment_token", "first-card-kept"),
+    "wrong.order.placed.v1.payment_token",
 }
 # Once the order has expired, the records are those of an outage of payment. Only a history says that there was none.
 LIKE_AN_OUTAGE = {"no-polling", "no-call.check"}
