@@ -11,6 +11,7 @@ import pytest
 from outside.lone_node import NODE, lone_node
 from quicksand.ops.backup.catalog import survey
 from quicksand.ops.backup.nodes import attached
+from quicksand.ops.backup.restore import FORGET_MARKER, RECORD_LOST_TIME
 from quicksand.stack import StackError
 from restore.bucket import lines, put
 
@@ -102,6 +103,23 @@ def test_the_wal_that_a_restore_writes_is_archived():
         node.ask("flush")
 
         assert node.recover(None, ROWS)[1].split() == ["1", "1", "1", "2"]
+
+
+def test_a_restore_records_the_time_that_it_discards():
+    with lone_node() as node:
+        node.sql("CREATE DATABASE shop")
+        node.sql("CREATE TABLE heartbeat AS SELECT now() - interval '1 day' AS at", "shop")
+        node.ask("take")
+        kept = node.now()
+        node.sql("CREATE TABLE orders (id int)", "shop")
+        moment = node.now()
+        node.sql("INSERT INTO orders VALUES (1)", "shop")
+        lost = node.now()
+        node.ask("flush")
+        node.restore(moment, FORGET_MARKER.format(forget=RECORD_LOST_TIME, ours="shop"))
+
+        is_lost = "SELECT CAST(current_setting('quicksand.lost_time') AS tstzmultirange) @> timestamptz '{}'"
+        assert [node.sql(is_lost.format(at), "shop") for at in (kept, lost, node.now())] == ["f", "t", "f"]
 
 
 def test_an_abandoned_restore_is_undone_unless_the_node_was_stopped_to_copy_the_leader():

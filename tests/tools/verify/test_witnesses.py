@@ -13,6 +13,7 @@ import pytest
 from quicksand.base.checkout import KIT
 from quicksand.clients.history import Fault
 from quicksand.clients.primary import primary
+from quicksand.ops.backup.restore import RECORD_LOST_TIME
 from quicksand.verify import checks, live
 from quicksand.verify.report import UncheckedError
 from shop.history import client_record
@@ -124,17 +125,29 @@ async def test_the_templates_checks_compare_the_mailbox_in_both_directions(world
 
 
 @pytest.mark.parametrize("check", ["check_duplicates", "check_strays"])
-async def test_the_templates_checks_leave_open_what_a_restore_may_have_forgotten(world: World, check: str) -> None:
+async def test_the_templates_checks_leave_open_only_the_time_that_a_restore_has_discarded(
+    world: World, check: str
+) -> None:
     template = runpy.run_path(str(KIT / "services/notification/quicksand_email/checks/emails.py"))
     sent_as = confirmation(world.paid) if check == "check_duplicates" else f"{uuid5(world.paid, 'lost')}@mail.example"
     backdate = "UPDATE mails SET received_at = ? WHERE message_id = ? AND sender = 'a@mail.example'"
-    async with primary(world.addresses) as node:
-        before = await node["notification"].fetchval("SELECT pg_postmaster_start_time() - interval '1 minute'")
-        with mail_copied(world.stack, sent_as, "somebody@mail.example"):
+
+    async def found(arrived: str) -> list[str]:
+        async with primary(world.addresses) as node:
+            at = await node["notification"].fetchval(f"SELECT {arrived}")
             with simulator(world.stack, "mailsink", "mailbox.sqlite3") as mailbox:
-                assert mailbox.execute(backdate, (before.isoformat(), sent_as)).rowcount == 1
-            with pytest.raises(UncheckedError, match="a restore"):
-                await template[check](node, world.addresses, None)
+                assert mailbox.execute(backdate, (at.isoformat(), sent_as)).rowcount == 1
+            return await template[check](node, world.addresses, None)
+
+    before_restart = "pg_postmaster_start_time() - interval '1 hour'"
+    with mail_copied(world.stack, sent_as, "somebody@mail.example"), ExitStack() as restored:
+        assert await found(before_restart)
+        restored.callback(world.stack.sql, "ALTER DATABASE notifications RESET quicksand.lost_time", "notifications")
+        for _ in range(2):
+            world.stack.sql(RECORD_LOST_TIME, "notifications")
+        assert await found(before_restart)
+        with pytest.raises(UncheckedError, match="a restore"):
+            await found("upper(CAST(current_setting('quicksand.lost_time') AS tstzmultirange))")
 
 
 async def test_a_second_copy_is_explained_by_a_fault_before_it(world: World) -> None:

@@ -76,6 +76,18 @@ ACCEPT_DEPLOYED = """
         END IF;
     END $$
 """
+# Another such statement. It adds the time that this restore discards to a setting of the database, so that checks can
+# tell forgotten work from wrong work.
+RECORD_LOST_TIME = """
+    DO $$ BEGIN
+        IF to_regclass('heartbeat') IS NOT NULL THEN
+            EXECUTE format('ALTER DATABASE %I SET quicksand.lost_time = %L', current_database(),
+                CAST(coalesce(current_setting('quicksand.lost_time', true), '{}') AS tstzmultirange)
+                + (SELECT multirange(tstzrange(least(greatest(at, pg_last_xact_replay_timestamp()), now()), now()))
+                   FROM heartbeat));
+        END IF;
+    END $$
+"""
 MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM {table}"
 ON_ONE_DISK = ("native", "compose")  # the runtimes whose Postgres nodes share one disk
 OTHER_CLUSTER = "that cluster is not running: the erasures and other carried rows that it has recorded later are lost"
@@ -266,7 +278,7 @@ def _recover(stack: Stack, target: Target, report: Report, scripts: Iterable[str
 
 
 def _republish_scripts() -> Iterator[str]:
-    for statement in (FORGET_RECOVERY, ACCEPT_DEPLOYED):
+    for statement in (FORGET_RECOVERY, ACCEPT_DEPLOYED, RECORD_LOST_TIME):
         yield from (FORGET_MARKER.format(forget=statement, ours=service.database) for service in HOSTED.values())
     for publisher, subscribers in subscriptions().items():
         if publisher in SIDECARS:

@@ -40,8 +40,11 @@ HAS_EMAILS = """
     WHERE attrelid = to_regclass('notifications') AND attname IN ('id', 'order_id', 'email')
 """
 KNOWN = "SELECT id::text FROM notifications WHERE id = ANY($1)"
-# A restore forgets the emails and attempts of the time that it discards. That time lies before Postgres has started.
-STARTED = "SELECT pg_postmaster_start_time()"
+# A restore forgets the emails and attempts of the time that it discards. `quicksand restore` records that time.
+LOST_TIMES = """
+    SELECT lower(lost), upper(lost)
+    FROM unnest(CAST(nullif(current_setting('quicksand.lost_time', true), '') AS tstzmultirange)) AS lost
+"""
 LEASE = timedelta(seconds=1)  # shorter than any lease on an effect
 MARGIN = timedelta(minutes=1)  # for clocks that differ
 
@@ -61,8 +64,8 @@ async def check_duplicates(databases: Node, addresses: Addresses, subjects: list
     for message in await _messages(addresses, rows, subjects):
         arrived[_local_part(message["MessageID"])].append(_arrived_at(message))
     repeated = [(row, sorted(times)) for row in rows if len(times := arrived[str(row["id"])]) > 1]
-    started = await databases[SERVICE].fetchval(STARTED)
-    if wrong := [_name(row) for row, times in repeated if sum(at >= started for at in times) > row["attempts"]]:
+    is_remembered = await _remembered(databases)
+    if wrong := [_name(row) for row, times in repeated if sum(map(is_remembered, times)) > row["attempts"]]:
         return wrong
     replies = await _replies(addresses, [row for row, _ in repeated])
     lost = Counter(_local_part(reply["message_id"]) for reply in replies if not reply["heard"])
@@ -98,10 +101,10 @@ async def check_strays(databases: Node, addresses: Addresses, since: datetime | 
             ids = {id_: _arrived_at(message) for message in page if (id_ := _notification_id(message["MessageID"]))}
             known = {row[0] for connection in senders for row in await connection.fetch(KNOWN, [*ids])}
             strays |= {id_: at for id_, at in ids.items() if id_ not in known}
-    started = await databases[SERVICE].fetchval(STARTED)
-    wrong = sorted(id_ for id_, at in strays.items() if at >= started)
+    is_remembered = await _remembered(databases)
+    wrong = sorted(id_ for id_, at in strays.items() if is_remembered(at))
     if strays and not wrong:
-        raise UncheckedError("emails from before Postgres started, whose notifications a restore may have lost")
+        raise UncheckedError("emails from the time that a restore has discarded, with their notifications")
     return wrong
 
 
@@ -116,6 +119,12 @@ async def check_fake_mailbox(databases: Node, fake: Callable[[type], Any]) -> li
 async def check_progress(databases: Node, subjects: list[UUID] | None) -> list[str]:
     """An email waits, and nothing will send it."""
     return [f"{kind} of {subject}" for subject, kind in await databases[SERVICE].fetch(STUCK, subjects)]
+
+
+async def _remembered(databases: Node) -> Callable[[datetime], bool]:
+    """Return a function that says whether the database has its records of a time."""
+    lost = await databases[SERVICE].fetch(LOST_TIMES)
+    return lambda at: not any(begin - MARGIN <= at <= end for begin, end in lost)
 
 
 def _simulator(addresses: Addresses) -> str:
