@@ -1,6 +1,6 @@
 # The alerts that every project has. Each has a runbook of its name, which Prometheus serves in runbooks.html beside this file.
 # The severity `page` pages the on-call engineer; `ticket` can wait for the morning. The SLOs' alerts are in burn-rates.yml, and
-# the services' own in services.yml.
+# the services' own in services.yml. An alert whose series name no service, queue or job has the label `component`.
 groups:
   - name: alerts
     rules:
@@ -10,7 +10,7 @@ groups:
         expr: count(up) unless count(up offset 3m)
       - alert: InvariantViolated
         expr: max by (invariant) (verify_invariant_violations) > 0
-        labels: {severity: page}
+        labels: {severity: page, component: system}
         annotations:
           summary: verify found {{ $value }} violations of invariant {{ $labels.invariant }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#InvariantViolated"
@@ -115,7 +115,7 @@ groups:
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
       - alert: CertificateExpiring
         expr: min(edge_certificate_expiry_timestamp_seconds) - time() < 21 * 86400
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: edge}
         annotations: &certificate
           summary: >-
             the edge's certificate {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}
@@ -123,7 +123,7 @@ groups:
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/services"
       - alert: CertificateExpiring
         expr: min(edge_certificate_expiry_timestamp_seconds) - time() < 2 * 86400
-        labels: {severity: page}
+        labels: {severity: page, component: edge}
         annotations: *certificate
       # Delivery and latency of events.
       - alert: OutboxStalled
@@ -291,14 +291,14 @@ groups:
       - alert: BrokerDrift
         expr: max(broker_differences) > 0 and time() - max(broker_compared_timestamp_seconds) < 120
         for: 20s
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: RabbitMQ}
         annotations:
           summary: "RabbitMQ's topology has drifted from its definition in {{ $value }} places: quicksand doctor lists them"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerDrift"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/messaging"
       - alert: BrokerAlarm
         expr: max(rabbitmq_alarms_memory_used_watermark) > 0 or max(rabbitmq_alarms_free_disk_space_watermark) > 0
-        labels: {severity: page}
+        labels: {severity: page, component: RabbitMQ}
         annotations:
           summary: RabbitMQ has a memory or disk alarm, and blocks all publishers
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerAlarm"
@@ -306,7 +306,7 @@ groups:
       - alert: BrokerMemoryHigh
         expr: max(rabbitmq_process_resident_memory_bytes / rabbitmq_resident_memory_limit_bytes) > 0.8
         for: 1m
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: RabbitMQ}
         annotations:
           summary: RabbitMQ's memory is at {{ $value | humanizePercentage }} of the high watermark, at which it blocks publishers
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh"
@@ -375,7 +375,7 @@ groups:
           unless on () (max(max_over_time(patroni_primary[5m])) == 0 and on () stack:starting)
           unless on () absent_over_time(up[1m] offset 15s)
         for: 5s
-        labels: {severity: page}
+        labels: {severity: page, component: Postgres}
         annotations:
           summary: "Postgres has no primary: all writes fail"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#NoPrimary"
@@ -386,21 +386,21 @@ groups:
           min(timestamp(patroni_dcs_last_seen) - patroni_dcs_last_seen) > 10
           unless on () (max(max_over_time(patroni_dcs_last_seen[5m])) == 0 and on () stack:starting)
         for: 5s
-        labels: {severity: page}
+        labels: {severity: page, component: etcd}
         annotations:
           summary: "no Postgres node reaches Patroni's DCS (etcd, or the Kubernetes API): restore it, and restart no node"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EtcdAway"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: EtcdSpaceLow
         expr: max(etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes) > 0.8
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: etcd}
         annotations:
           summary: etcd uses {{ $value | humanizePercentage }} of its quota, beyond which no failover is possible
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EtcdSpaceLow"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: EtcdSpaceLow
         expr: max(etcd_nospace_alarm) > 0
-        labels: {severity: page}
+        labels: {severity: page, component: etcd}
         annotations:
           summary: "etcd is out of space, so no failover is possible: reclaim its space, and restart no Postgres node"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#EtcdSpaceLow"
@@ -413,7 +413,7 @@ groups:
           unless max(max_over_time(workload_updating{workload="postgres"}[30s])) > 0
           unless on () (max(max_over_time(patroni_sync_standby[5m])) == 0 and on () stack:starting)
         for: 10s
-        labels: {severity: page}
+        labels: {severity: page, component: Postgres}
         annotations:
           summary: "Postgres has no synchronous standby: if the primary fails now, there is no automatic failover"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby"
@@ -426,7 +426,7 @@ groups:
           and (last_over_time(postgres_disk_free_bytes[10m]) < 2 * 1024 * 1024 * 1024
           or (predict_linear(postgres_disk_free_bytes[1h], 4 * 3600) < 0 and postgres_disk_free_bytes offset 1h))
         for: 30s
-        labels: {severity: page}
+        labels: {severity: page, component: Postgres}
         annotations:
           summary: "the disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B free: Postgres stops when it is full"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#DatabaseDiskLow"
@@ -435,7 +435,7 @@ groups:
       - alert: BackupBehind
         expr: max(backup_age_seconds) > 26 * 3600 or max(backup_log_waiting_seconds) > 120
         for: 2m
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: Postgres}
         annotations:
           summary: "backups or WAL archiving are {{ $value | humanizeDuration }} behind: newer data may not be recoverable"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#BackupBehind"
@@ -445,7 +445,7 @@ groups:
           sum(patroni_postgres_streaming) == 0
           unless on () (max(max_over_time(patroni_postgres_streaming[5m])) == 0 and on () stack:starting)
         for: 10s
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: Postgres}
         annotations:
           summary: "no standby is streaming WAL: reads go to the primary, and the standbys become stale"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaNotStreaming"
@@ -453,7 +453,7 @@ groups:
       - alert: ReplicaLagHigh
         expr: max(replica_lag_seconds) > 3
         for: 15s
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: Postgres}
         annotations:
           summary: the replication lag is {{ $value | humanizeDuration }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh"
@@ -478,7 +478,7 @@ groups:
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: SnapshotHeld
         expr: max(database_snapshot_age_seconds) > 300
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: Postgres}
         annotations:
           summary: "a Postgres snapshot has been open for {{ $value | humanizeDuration }}: quicksand doctor names its session"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#SnapshotHeld"
@@ -519,14 +519,14 @@ groups:
           / sum by (cache) (rate(cache_requests_total[2m])) < 0.5
           and sum by (cache) (rate(cache_requests_total[2m])) > 1
         for: 1m
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: Redis}
         annotations:
           summary: the hit ratio of the cache {{ $labels.cache }} is only {{ $value | humanizePercentage }}
           runbook_url: "{{ $externalURL }}/user/runbooks.html#CacheHitRatioLow"
           dashboard_url: "{{ $externalLabels.grafana_url }}/d/data"
       - alert: RedisEvictions
         expr: increase(redis_evicted_keys_total[5m]) > 0
-        labels: {severity: ticket}
+        labels: {severity: ticket, component: Redis}
         annotations:
           summary: "Redis evicted {{ $value | humanize }} keys in five minutes: its memory limit is too low for the working set"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#RedisEvictions"
@@ -562,7 +562,7 @@ groups:
       - alert: PrometheusNotIngestingSamples
         expr: absent_over_time(up[20s])
         for: 30s
-        labels: {severity: page}
+        labels: {severity: page, component: Prometheus}
         annotations:
           summary: "Prometheus stores no samples, so no other alert works: its disk is probably full"
           runbook_url: "{{ $externalURL }}/user/runbooks.html#PrometheusNotIngestingSamples"

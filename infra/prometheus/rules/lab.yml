@@ -7,6 +7,7 @@ groups:
     labels:
       severity: ticket
       set: lab
+      component: system
     annotations:
       summary: 'too few requests get a non-5xx response at the edge: {{ $value | humanizePercentage }} miss the SLO, which allows 0.1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
@@ -16,6 +17,7 @@ groups:
     labels:
       severity: ticket
       set: lab
+      component: system
     annotations:
       summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
@@ -25,6 +27,7 @@ groups:
     labels:
       severity: ticket
       set: lab
+      component: system
     annotations:
       summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'

@@ -60,6 +60,14 @@ class Prometheus:
         found = self._get("query", query=substitute(expr), time=time)
         return [Series(one["metric"], [time], [float(one["value"][1])]) for one in found["result"]]
 
+    def samples(self, expr: str, window: Window) -> list[Series]:
+        """Evaluate at every scrape of the window, however long it is. Times without a sample are left out."""
+        query = f"({substitute(expr)})[{math.ceil(window.end - window.start)}s:{SCRAPE_SECONDS}s]"
+        return [
+            Series(one["metric"], [time for time, _ in one["values"]], [float(value) for _, value in one["values"]])
+            for one in self._get("query", query=query, time=window.end)["result"]
+        ]
+
     def alerts(self) -> list[dict[str, Any]]:
         """Return the pending and the firing alerts, except the heartbeat."""
         return without_heartbeat(self._get("alerts")["alerts"])

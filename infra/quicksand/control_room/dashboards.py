@@ -13,11 +13,13 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import HTMLResponse, Response
 from jinja2 import Template
+from pydantic import TypeAdapter, ValidationError
 
 from quicksand.base.addresses import DASHBOARDS, ROOM_DASHBOARDS
 from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.clients.prometheus import Prometheus
+from quicksand.control_room import manual
 from quicksand.control_room.guard import HEADERS
 from quicksand.observe.boards import boards, grafana
 from quicksand.observe.plot import STYLE
@@ -25,8 +27,8 @@ from quicksand.observe.preview import OVERVIEW, live
 from quicksand.observe.preview.queries import Link, Queries
 from quicksand.observe.preview.sheet import OWN_STYLE, periods
 
-RANGES = {5: "5 min", 15: "15 min", 60: "1 h", 360: "6 h", 1440: "24 h"}
 MAX_MINUTES = 7 * 1440  # Prometheus' retention
+RANGES = {5: "5 min", 15: "15 min", 60: "1 h", 360: "6 h", 1440: "24 h", MAX_MINUTES: "7 d"}
 QUERY_SECONDS = 4.0
 FULL_WIDTH = {"gridPos": {"w": grafana.COLUMNS, "h": 18}}
 
@@ -49,6 +51,9 @@ class View:
 
     def follow(self, link: Link) -> str:
         """Return the URL that a link in a panel leads to."""
+        if link.alert:
+            runbook = f"docs/runbooks/{link.alert}.md"
+            return f"/room/read/{runbook if manual.find(runbook) else 'docs/runbooks/README.md'}"
         return self.url(uid=link.board, service=link.service if link.service in SERVICES else "", panel=0)
 
     def board(self) -> grafana.Json:
@@ -71,18 +76,34 @@ def _documents() -> dict[str, grafana.Json]:
     return {board.uid: json.loads(grafana.render(board)) for board in first}
 
 
-def show_dashboard(view: Annotated[View, Depends()]) -> Response:
+def _selected(request: Request) -> View:
+    """Return the view that a page's URL selects. Raises `StackError` if the URL is wrong."""
+    if "unknown" in request.path_params:
+        raise StackError(f"there is no page {request.url.path}: choose a dashboard above")
+    try:
+        return TypeAdapter(View).validate_python({**request.query_params, **request.path_params})
+    except ValidationError as error:
+        if error.errors()[0]["loc"] == ("minutes",):
+            raise StackError(f"minutes must be a whole number from 1 to {MAX_MINUTES}, which is a week") from None
+        raise StackError("viewPanel must be the number of a panel: leave it out") from None
+
+
+def show_dashboard(request: Request) -> Response:
     """Serve the page without its panels. That page reveals no metrics, so a link from another site may open it."""
     page = Template(Path(__file__).with_name("dashboards.html").read_text(encoding="utf-8"), autoescape=True)
-    shared = {"boards": _documents(), "ranges": {view.minutes: f"{view.minutes} min"} | RANGES, "services": SERVICES}
+    shared = {"boards": _documents(), "services": SERVICES}
     try:
-        return HTMLResponse(page.render(shared, view=view, board=view.board()), headers=HEADERS)
+        view = _selected(request)
+        ranges, step = {view.minutes: f"{view.minutes} min"} | RANGES, live.last(view.minutes).step
+        return HTMLResponse(
+            page.render(shared, view=view, board=view.board(), ranges=ranges, step=step), headers=HEADERS
+        )
     except StackError as error:
         return HTMLResponse(page.render(shared, view=View(uid=""), error=error), 404, headers=HEADERS)
 
 
 for prefix in {DASHBOARDS, ROOM_DASHBOARDS}:
-    for path in ("", "/", "/d/{uid}"):
+    for path in ("", "/", "/d/{uid}", "/d/{uid}/", "/{unknown:path}"):
         router.api_route(prefix + path, methods=["GET", "HEAD"])(show_dashboard)
 
 
@@ -105,4 +126,4 @@ def draw_panels(
     queries = Queries(prometheus, live.last(view.minutes), view.service)
     faults = queries.faults(board)
     pictures = live.pictures(grafana.panels({"panels": entries}), queries, faults, width, view.follow)
-    return {"panels": list(pictures), "faults": periods(faults)}
+    return {"panels": list(pictures), "faults": periods(faults, queries.window)}

@@ -14,7 +14,7 @@ from quicksand.load import series
 from quicksand.load.record import TOLD
 from quicksand.observe.boards import grafana
 from quicksand.observe.preview import boards
-from quicksand.observe.preview.panels import Frame, Lines, draw
+from quicksand.observe.preview.panels import Fault, Frame, Lines, draw, runs
 from quicksand.observe.preview.sheet import card, save
 
 DIRECTORY = CHECKOUT / "docs" / "drills"
@@ -55,7 +55,8 @@ def draw_all(run: Path) -> int:
             print(f"{drill.name} is not drawn: the run has not recorded its panel '{title}'")
             continue
         drawn += 1
-        frame = Frame(panels[title], WIDTH, HEIGHT, window, fault_lines)
+        bands = [Fault(each.start, each.end + step, name) for name, line in fault_lines for each in runs(line)]
+        frame = Frame(panels[title], WIDTH, HEIGHT, window, bands)
         panel = card(frame, draw(frame, _clip(recorded[title], begun, window)), 0, 0)
         save(SVG.format(panel), DIRECTORY / f"{drill.name}.png")
     return drawn

@@ -62,10 +62,12 @@ def by_service() -> dict[str, list[Rule]]:
 
 def services_file() -> str:
     """Return the text of the rule file that has a group for each service."""
-    groups = [
-        {"name": service, "rules": [rule.model_dump(by_alias=True, exclude_defaults=True) for rule in rules]}
-        for service, rules in by_service().items()
-    ]
+    groups = []
+    for service, rules in by_service().items():
+        for alert in (rule for rule in rules if rule.alert):  # its query may have summed the label `service` away
+            alert.labels = {"component": service} | alert.labels
+        dumped = [rule.model_dump(by_alias=True, exclude_defaults=True) for rule in rules]
+        groups.append({"name": service, "rules": dumped})
     return rule_file(groups, "services/*/alerts.yml")
 
 

@@ -265,6 +265,6 @@ def _alert(slo: Objective, labels: dict[str, str], burns: Burns) -> dict[str, ob
     return {
         "alert": slo.alert,
         "expr": expr,
-        "labels": dict(labels),  # a copy: YAML would write a reference for the same object
+        "labels": labels | {"component": "system"},
         "annotations": {"summary": summary, **alerts.links(slo.alert, "slo")},
     }

@@ -53,3 +53,15 @@ async def test_the_overview_shows_a_drills_fault_and_leads_to_its_cause(room, ro
         await page.until(f"[...document.querySelectorAll('svg')].every((svg) => svg.clientWidth <= {PHONE[0]})")
         assert {urlsplit(url).netloc for url in page.asked} == {urlsplit(room.url).netloc}
         assert page.complaints == []
+
+
+async def test_the_edge_shows_pages_for_a_wrong_address_and_a_stopped_control_room(room_stack, page):
+    await page.open(f"{room_stack.url('edge')}/dashbords")
+    await page.until(shows("h1", "Not found"))
+    await asyncio.to_thread(room_stack.stop, "room")
+    try:
+        await page.open(f"{room_stack.url('edge')}/dashboards/d/data")
+        await page.until(shows("p", "The control room is unavailable"))
+    finally:
+        await asyncio.to_thread(room_stack.start, "room")
+    await page.until(f"{shows('h1', 'Data')} && document.querySelector('svg')")

@@ -31,7 +31,7 @@ def prometheus(monkeypatch):
         if state.rejects in query:
             raise StackError("rejected <here>")
         labels = {"service": "order", "dependency": "<b>&", "le": "1"}
-        return {"result": [{"metric": labels, "value": [0, "1"], "values": [[times.get("end"), "1"]]}]}
+        return {"result": [{"metric": labels, "value": [0, "1"], "values": [[times.get("end", 0), "1"]]}]}
 
     monkeypatch.setattr(Prometheus, "_get", get)
     return state
@@ -83,8 +83,8 @@ async def test_links_keep_the_range_and_select_the_service(client, prometheus):
 
 async def test_a_long_range_has_few_points_and_skips_no_sample(client, prometheus):
     await panels(client, "overview", minutes=1440)
-    faults, *ranges = (each for each in prometheus.queries if "step" in each)
-    assert faults["query"].endswith("[240s:5s])")
+    ranges = [each for each in prometheus.queries if "step" in each]
+    assert prometheus.queries[0]["query"].endswith("[86400s:5s]")
     assert {each["step"] for each in ranges} == {240}
     assert any("[245s]" in each["query"] for each in ranges)
 

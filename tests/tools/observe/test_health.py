@@ -1,35 +1,41 @@
-"""Component health tells a failing dependency from a call that needed a retry."""
+"""Component health tells a failing dependency from a call that needed a retry, and from one that nothing calls."""
 
 import subprocess
 
+import pytest
 import yaml
 
 from quicksand.clients.prometheus import substitute
 from quicksand.observe.boards import find
 
 CALLS = 'guarded_calls_total{{dependency="provider",result="{}"}}'
-CALLS_FAIL = 11
-TRIALS = [  # the counters of failed and successful calls at each scrape, and whether the dependency is red
-    ("0x22 1 1", "0x22 1 1", False),
-    ("0x21 1 2 2", "0x21 0 1 2", False),
-    ("0+3x24", "0+40x24", False),
-    ("0+3x24", "0+2x24", True),
+TRIALS = [  # the counters of failed and successful calls at each scrape, the breaker's state, and what is shown
+    ("0x22 1 1", "0x22 1 1", "closed", "ok"),
+    ("0x21 1 2 2", "0x21 0 1 2", "closed", "ok"),
+    ("0+3x24", "0+40x24", "closed", "ok"),
+    ("0+3x24", "0+2x24", "closed", "calls fail"),
+    ("0x22 1 1", "5x24", "closed", "a call failed"),
+    ("0x24", "5x24", "closed", "no calls"),
+    ("0+1x16 16x8", "5x24", "open", "circuit open"),
+    ("0+1x8 8x16", "5x24", "open", "no calls"),
+    ("0+1x8 8x16", "5x22 6 6", "half_open", "ok"),
 ]
 
 
-def test_a_dependency_is_red_only_if_many_and_a_large_share_of_its_calls_fail(tmp_path):
-    query = substitute(find("Component health")[1].expressions["{{dependency}}"].replace("$__rate_interval", "20s"))
-    red = [{"labels": '{dependency="provider"}', "value": CALLS_FAIL}]
-    tests = [
-        {
-            "interval": "5s",
-            "input_series": [
-                {"series": CALLS.format("failed"), "values": failed},
-                {"series": CALLS.format("ok"), "values": succeeded},
-            ],
-            "promql_expr_test": [{"expr": query, "eval_time": "2m", "exp_samples": red if is_red else []}],
-        }
-        for failed, succeeded, is_red in TRIALS
-    ]
-    (tmp_path / "test.yml").write_text(yaml.safe_dump({"tests": tests}))
+@pytest.mark.parametrize(("failed", "succeeded", "breaker", "shown"), TRIALS)
+def test_a_dependencys_state_follows_from_its_recent_calls(tmp_path, failed, succeeded, breaker, shown):
+    panel = find("Component health")[1]
+    query = substitute(panel.expressions["{{dependency}}"].replace("$__rate_interval", "20s"))
+    [value] = (value for value, (name, _) in panel.states.items() if name == shown)
+    expected = [{"labels": '{dependency="provider"}', "value": value}]
+    test = {
+        "interval": "5s",
+        "input_series": [
+            {"series": CALLS.format("failed"), "values": failed},
+            {"series": CALLS.format("ok"), "values": succeeded},
+            {"series": f'circuit_breaker_state{{dependency="provider",state="{breaker}"}}', "values": "1x24"},
+        ],
+        "promql_expr_test": [{"expr": query, "eval_time": "2m", "exp_samples": expected}],
+    }
+    (tmp_path / "test.yml").write_text(yaml.safe_dump({"tests": [test]}))
     subprocess.run(["promtool", "test", "rules", tmp_path / "test.yml"], check=True)

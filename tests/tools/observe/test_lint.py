@@ -154,6 +154,21 @@ def test_every_alert_leads_to_a_runbook_and_a_dashboard() -> None:
     assert {file.name for file in (CHECKOUT / "docs" / "runbooks").glob("*.md")} - {"README.md"} == wanted
 
 
+def test_every_alert_has_a_label_that_names_its_component() -> None:
+    of_targets = {"TargetDown", "InstanceGone", "BackendWithoutServer", "MonitoringWritesFailing", "Watchdog"}
+    for rule in (rule for rule in rules.read() if "alert" in rule and rule["alert"] not in of_targets):
+        is_grouped = re.search(r"by \([^)]*\b(service|consumer|queue)\b", rule["expr"])
+        assert is_grouped or "component" in rule["labels"], rule["alert"]
+
+
+@pytest.mark.parametrize("title", ["Firing alerts", "Alert history"])
+def test_grafana_links_an_alert_to_its_runbook(title: str) -> None:
+    (panel,) = (panel for _, panel in PANELS if panel["title"] == title)
+    properties = [override["properties"][0] for override in panel["fieldConfig"]["overrides"]]
+    [[link]] = (each["value"] for each in properties if each["id"] == "links")
+    assert "/user/runbooks.html#${" in link["url"]
+
+
 def test_the_page_of_runbooks_links_runbooks_and_leaves_other_paths_whole():
     page = runbooks.page()
     assert '<a href="#PoolExhausted">PoolExhausted</a>' in page

@@ -4,6 +4,7 @@ import json
 import math
 from pathlib import Path
 from typing import Any
+from xml.etree.ElementTree import fromstring
 
 import pytest
 
@@ -32,6 +33,9 @@ class Canned(Prometheus):
         times = [window.start + 5 * number for number in range(len(self._values))]
         return [Series(labels, times, list(self._values))] if self._values else []
 
+    def samples(self, expr: str, window: Window) -> list[Series]:
+        return self.over(expr, window)
+
     def at(self, expr: str, time: float) -> list[Series]:
         return [Series({"service": "order"}, [time], [self._values[0]])] if self._values else []
 
@@ -50,6 +54,14 @@ def test_a_panel_without_data_is_named(nothing: tuple[float, ...], tmp_path: Pat
     save(sheet.svg, tmp_path / "board.png", small=False)
     assert "Goodput" not in sheet.empty
     assert len(sheet.empty) == len(panels_of(document("overview")))
+
+
+@pytest.mark.parametrize("board", [board.uid for board in boards()])
+def test_the_labels_of_an_axis_have_room_in_their_panel(board: str) -> None:
+    svg = fromstring(Sheet(document(board), Canned(0.5, 0.25), WINDOW).svg)  # noqa: S314  our own
+    labels = [each for each in svg.iterfind(".//{*}text[@class='tick']") if each.get("text-anchor") == "end"]
+    assert labels
+    assert [each.text for each in labels if float(each.get("x")) < panels.CHARACTER * len(each.text or "")] == []
 
 
 def test_twelve_series_have_twelve_colours() -> None:
@@ -86,7 +98,12 @@ def test_numbers_are_shown_as_a_person_reads_them(number: float, unit: str, show
     assert formatting.value(number, unit) == shown
 
 
-def test_a_fault_is_a_band_from_its_first_to_its_last_value() -> None:
+def test_a_midnight_has_its_date_but_the_start_of_a_drill_has_none() -> None:
+    assert [*formatting.moments(0, 40).values()][:2] == ["00:00:00", "00:00:10"]
+    assert [*formatting.moments(3600, 2 * 86_400, most=4).values()] == ["12:00", "Jan 02", "12:00", "Jan 03"]
+
+
+def test_a_run_lasts_from_its_first_to_its_last_value() -> None:
     times = [0.0, 5.0, 10.0, 15.0, 20.0]
     assert panels.runs(Series({}, times, [math.nan, 1, 1, math.nan, 1])) == [(5.0, 10.0, 1), (20.0, 20.0, 1)]
 

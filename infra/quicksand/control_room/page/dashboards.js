@@ -13,7 +13,7 @@ async function refresh(row) {
   const focused = [...row.querySelectorAll("a")].indexOf(document.activeElement);
   row.innerHTML = panels.join(""); // the server has escaped every label
   row.querySelectorAll("a")[focused]?.focus({ preventScroll: true });
-  show($("faults"), faults, () => faults.length ? ["Injected faults:", ...faults.map((fault) => make("b", {}, fault))] : "No fault was injected in this time range.");
+  show($("faults"), faults, () => faults.length ? faults.map((fault) => make("b", {}, fault)) : "No fault was injected in this time range.");
 }
 
 async function refreshAll() {

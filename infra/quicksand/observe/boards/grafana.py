@@ -25,6 +25,8 @@ NAME_COLUMN_PIXELS = 200  # the width of a table's first column
 WITH_EXEMPLARS = "http_server_request_duration_seconds_bucket"
 # A filter that is added to the queries. Without a `namespace` label, the variable is empty and matches every series.
 NAMESPACE = 'namespace=~"$namespace"'
+# Prometheus serves the runbooks. Grafana's proxy finds that page on every runtime, without knowing its address.
+RUNBOOKS = "/api/datasources/proxy/uid/${datasource}/user/runbooks.html"
 TEMPLATE = json.loads(Path(__file__).with_name("template.json").read_text())
 
 
@@ -120,9 +122,13 @@ def _overrides(panel: Panel) -> Iterator[Json]:
     if panel.kind == "table":
         for first in list(_columns(panel)["options"]["renameByName"].values())[:1]:
             yield _override("byName", first, "custom.width", NAME_COLUMN_PIXELS)
+        if heading := panel.columns.get("alertname"):
+            yield _override("byName", heading, "links", [_runbook("${__value.raw}")])
     for letter, legend in zip(ascii_uppercase, panel.expressions, strict=False):
         if uid := panel.links.get(legend):
             yield _override("byFrameRefID", letter, "links", [_link(uid, legend)])
+        elif "{{alertname}}" in legend:
+            yield _override("byFrameRefID", letter, "links", [_runbook("${__field.labels.alertname}")])
 
 
 def _override(matcher: str, options: object, name: str, value: object) -> Json:
@@ -134,6 +140,10 @@ def _link(uid: str, legend: str) -> Json:
     service = "&var-service=${__field.labels.service}" if "{{service}}" in legend else ""
     url = f"/d/{uid}?${{__url_time_range}}&${{datasource:queryparam}}&${{namespace:queryparam}}{service}"
     return {"title": f"Open the dashboard {uid}", "url": url}
+
+
+def _runbook(alert: str) -> Json:
+    return {"title": "Open the runbook", "url": f"{RUNBOOKS}#{alert}", "targetBlank": True}
 
 
 def _options(panel: Panel) -> Json:

@@ -70,10 +70,11 @@ panels:
     link: slo
   # Each query is a list of conditions, and the first that holds is the state. Causes come before their consequences.
   # A dependency's failure ratio needs a minimum count: with little traffic, one retried call would turn it red.
+  # Only calls show a dependency's health. Without them a breaker keeps its state, so that needs a recent failure.
   - title: Component health
     normal: >-
       All ok. Red is a fault of that component. Yellow is degraded, often because of another one. Start with the red bar
-      that began first, and click it.
+      that began first, and click it. Gray is unknown: the dependency was not called, and has not failed for a minute.
     unit: none
     kind: state-timeline
     queries:
@@ -121,13 +122,19 @@ panels:
         or 34 * group(rate(redis_evicted_keys_total[$__rate_interval]) > 0)
         or 0 * group(rate(redis_away_total[$__rate_interval]))
       "{{dependency}}": >-
-        12 * group by (dependency) (circuit_breaker_state{state!="closed",dependency!~"redis|$BACKENDS"} > 0)
+        12 * group by (dependency) (circuit_breaker_state{state!="closed",dependency!~"redis|$BACKENDS"} > 0
+        and on (dependency) (increase(circuit_breaker_transitions_total{to="open"}[1m]) > 0
+        or increase(guarded_calls_total{result=~"failed|timeout|open"}[1m]) > 0))
         or 11 * group by (dependency) (
         (sum by (dependency)
         (increase(guarded_calls_total{result=~"failed|timeout",dependency!~"redis|$BACKENDS"}[$__rate_interval])) > 6)
         / sum by (dependency) (increase(guarded_calls_total[$__rate_interval])) > 0.3)
         or 35 * group by (dependency) (bulkhead_in_use{dependency!~"redis|$BACKENDS"} >= bulkhead_limit)
-        or 0 * group by (dependency) (circuit_breaker_state{dependency!~"redis|$BACKENDS"})
+        or 0 * group by (dependency)
+        (increase(guarded_calls_total{result="ok",dependency!~"redis|$BACKENDS"}[$__rate_interval]) > 0)
+        or 36 * group by (dependency)
+        (increase(guarded_calls_total{result=~"failed|timeout",dependency!~"redis|$BACKENDS"}[$__rate_interval]) > 0)
+        or 40 * group by (dependency) (circuit_breaker_state{dependency!~"redis|$BACKENDS"})
       host: 35 * (max(machine_pressure_ratio >= 0) > bool 0.5)
     states:
       0: [ok, dark-blue]
@@ -159,6 +166,8 @@ panels:
       33: [index missing, warning]
       34: [evicting, warning]
       35: [saturated, warning]
+      36: [a call failed, warning]
+      40: [no calls, neutral]
     size: [16, 10]
     link:
       edge: services
@@ -169,15 +178,19 @@ panels:
       "{{dependency}}": resilience
       host: services
   # Only fresh samples: after a restart of Prometheus, the alerts from before it would stay for five minutes.
+  # The component is the first of the joined labels that the alert has. A queue's name begins with its service's.
   - title: Firing alerts
-    normal: None. Pages come first. Each alert has a runbook of its name, and `quicksand doctor` gives the details.
+    normal: None. Pages come first. Click an alert for its runbook. `quicksand doctor` gives the details.
     unit: none
     kind: table
     queries: >-
-      sort_desc(2 * group by (alertname, severity, service) (timestamp(ALERTS{alertstate="firing",severity="page"}) > time() - 30)
-      or on (alertname, service) group by (alertname, severity, service) (timestamp(ALERTS{alertstate="firing",severity!="none"}) > time() - 30)
+      sort_desc(max by (alertname, severity, component) (label_replace(label_join(
+      2 * sgn(timestamp(ALERTS{alertstate="firing",severity="page"}) > time() - 30)
+      or ignoring (severity, set) sgn(timestamp(ALERTS{alertstate="firing",severity!="none"}) > time() - 30),
+      "component", ";", "service", "proxy", "consumer", "queue", "component", "job"),
+      "component", "$1", "component", ";*([^;.]*).*"))
       or on () label_replace(vector(0), "alertname", "none", "", ""))
-    columns: {alertname: Alert, service: Service, severity: Severity, Value: ""}
+    columns: {alertname: Alert, component: Component, severity: Severity, Value: ""}
     steps: {~: good, 1: bad}
     size: [8, 10]
   - title: Edge responses

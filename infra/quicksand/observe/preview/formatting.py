@@ -8,7 +8,8 @@ from quicksand.observe.boards.kit import INSTANCE
 
 PREFIXES = ((1e9, "G"), (1e6, "M"), (1e3, "k"), (1, ""))
 UNITS = {"reqps": " req/s", "m": " min"}
-TICK_SECONDS = (10, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600, 43_200, 86_400)
+DAY = 86_400  # seconds
+TICK_SECONDS = (10, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600, 43_200, DAY, 2 * DAY, 4 * DAY)
 BINARY = ((2**30, "GiB"), (2**20, "MiB"), (2**10, "KiB"), (1, "B"))
 
 
@@ -64,7 +65,6 @@ def moments(start: float, end: float, most: int = 7) -> dict[float, str]:
     """Return the ticks of a time axis: up to about `most` round, non-negative Unix times, with labels in UTC."""
     apart = next((seconds for seconds in TICK_SECONDS if (end - start) / seconds <= most), TICK_SECONDS[-1])
     first, clock = max(0, math.ceil(start / apart)), "%H:%M:%S" if apart % 60 else "%H:%M"
-    return {
-        number * apart: datetime.fromtimestamp(number * apart, UTC).strftime(clock)
-        for number in range(first, int(end // apart) + 1)
-    }
+    # A midnight gets its date. The time 0 is none: a drill's picture counts from its fault.
+    times = range(first * apart, int(end) + 1, apart)
+    return {at: datetime.fromtimestamp(at, UTC).strftime("%b %d" if at and not at % DAY else clock) for at in times}

@@ -10,7 +10,7 @@ from typing import Any
 from quicksand.base.errors import StackError
 from quicksand.clients.prometheus import SCRAPE_SECONDS, Window
 from quicksand.observe.boards.grafana import COLUMNS
-from quicksand.observe.preview.panels import Frame, Lines, draw, notice
+from quicksand.observe.preview.panels import Fault, Frame, draw, notice
 from quicksand.observe.preview.queries import Link, Queries, link
 from quicksand.observe.preview.sheet import GAP, card
 
@@ -28,7 +28,7 @@ def last(minutes: float) -> Window:
 
 
 def pictures(
-    panels: Sequence[dict[str, Any]], queries: Queries, faults: Lines, pixels: int, url: Callable[[Link], str]
+    panels: Sequence[dict[str, Any]], queries: Queries, faults: list[Fault], pixels: int, url: Callable[[Link], str]
 ) -> Iterator[str]:
     """Yield an SVG element for each panel, sized for a page `pixels` wide. A failed query shows its error."""
     deadline = time.monotonic() + BUDGET_SECONDS
@@ -60,7 +60,7 @@ def _linked(frame: Frame, queries: Queries, url: Callable[[Link], str]) -> str:
     found = list(queries.series(panel, instant=panel["targets"][0]["instant"]))
     lines = [(name, series) for name, series, _ in found]
     links = {to for _, _, to in found} or {link(panel, target) for target in panel["targets"]}
-    if len(links) == 1 and (only := links.pop()):
+    if len(links) == 1 and (only := links.pop()) and only.board:
         return f'<a href="{escape(url(only))}">{card(frame, draw(frame, lines), GAP, GAP)}</a>'
     frame = replace(frame, links={name: url(to) for name, _, to in found if to})
     return card(frame, draw(frame, lines), GAP, GAP)

@@ -33,6 +33,14 @@ class Run(NamedTuple):
     value: float
 
 
+class Fault(NamedTuple):
+    """An injected fault, with the Unix times of its first scrape and of the scrape after its last."""
+
+    start: float
+    end: float
+    name: str
+
+
 @dataclass(frozen=True)
 class Frame:
     """The context for drawing a panel: its Grafana JSON, its size in pixels, the time window, and the faults in it."""
@@ -41,7 +49,7 @@ class Frame:
     width: float
     height: float
     window: Window
-    faults: Lines
+    faults: list[Fault]
     links: Mapping[str, str] = field(default_factory=dict)  # URLs, keyed by series name
 
     @property
@@ -130,9 +138,11 @@ def _lines(frame: Frame, lines: Lines) -> Iterator[str]:
     high = (max(known) or frame.defaults.get("max") or 1) * 1.08
     colours = frame.colours(lines)
     legend = _legend(lines, colours, frame.width - 2 * RIGHT)
-    plot = frame.plot(high, low, below=LINE * len(legend))
+    ticks = _ticks(low, high, frame.defaults["unit"])
+    left = max([LEFT, *(RIGHT + CHARACTER * len(label) for label in ticks.values())])
+    plot = frame.plot(high, low, left=left, below=LINE * len(legend))
     yield from _background(frame, plot)
-    yield from plot.scale(_ticks(low, high, frame.defaults["unit"]))
+    yield from plot.scale(ticks)
     times = lines[0][1].times
     points = [list(zip(times, curve, strict=True)) for curve in curves]
     for number, colour in enumerate(colours):
@@ -161,9 +171,8 @@ def _background(frame: Frame, plot: Plot, kind: str = "band") -> Iterator[str]:
     yield from plot.clock(
         {at: name for at, name in moments.items() if plot.left + RIGHT < plot.x(at) < frame.width - TICK / 2}
     )
-    for name, series in frame.faults:
-        for run in runs(series):
-            yield plot.band(run.start, run.end + frame.window.step, name, kind)
+    for fault in frame.faults:
+        yield plot.band(*fault, kind)
 
 
 def _legend(lines: Lines, classes: list[str], pixels: float) -> list[list[tuple[str, str]]]:
@@ -247,7 +256,8 @@ def _bar(
     plot: Plot, row: int, run: Run, step: float, kind: str, *, words: str = "", opacity: float = 1
 ) -> Iterator[str]:
     """Draw a run as a bar in its row, with a label if it fits."""
-    left, right = plot.x(run.start), plot.x(run.end + step)
+    right = plot.x(run.end + step)
+    left = min(plot.x(run.start), right - 1)  # a state that begins with the last point would have no width
     thick = plot.y(row - 0.5) - plot.y(row + 0.5)
     if words:
         thick = min(0.8 * thick, 36)
@@ -284,11 +294,14 @@ def _table(frame: Frame, lines: Lines) -> Iterator[str]:
     most = max(1, int((frame.height - TOP) / TABLE_ROW) - 1)
     if len(lines) > most:
         yield text(frame.width - RIGHT, TOP - 14, f"{most} of {len(lines)}", "tick", "end")
-    for series in sorted((series for _, series in lines), key=lambda series: -series.values[0])[:most]:
+    shown = sorted(lines, key=lambda line: -line[1].values[0])[:most]
+    for _, series in shown:
         cells = series.labels | {"Value": formatting.value(series.values[0], frame.defaults["unit"])}
         rows.append([cells.get(name, "") for name in names])
     x = float(RIGHT)
-    for column in zip(*rows, strict=True):
-        for row, cell in enumerate(column):
-            yield text(x, TOP + 14 + TABLE_ROW * row, cell, "" if row else "tick")
+    for number, column in enumerate(zip(*rows, strict=True)):
+        yield text(x, TOP + 14, column[0], "tick")
+        for row, ((name, _), cell) in enumerate(zip(shown, column[1:], strict=True), 1):
+            drawn = text(x, TOP + 14 + TABLE_ROW * row, cell)
+            yield drawn if number else frame.linked(name, drawn)
         x += CHARACTER * (max(map(len, column)) + 3)

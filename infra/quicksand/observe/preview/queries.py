@@ -2,19 +2,23 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import groupby
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from quicksand.clients.prometheus import RATE_SECONDS, SCRAPE_SECONDS, Prometheus, Series, Window
 from quicksand.observe.preview import formatting
-from quicksand.observe.preview.panels import Lines
+from quicksand.observe.preview.panels import Fault
+
+NO_ALERT = "none"  # the only row of the table of alerts while none fires
 
 
 class Link(NamedTuple):
-    """A link from a series to a dashboard with details: the dashboard's uid, and the service to select ("" for all)."""
+    """A link from a series: to a dashboard's uid with the service to select ("" for all), or to an alert's runbook."""
 
-    board: str
-    service: str
+    board: str = ""
+    service: str = ""
+    alert: str = ""
 
 
 @dataclass(frozen=True)
@@ -25,15 +29,14 @@ class Queries:
     window: Window
     service: str = ""
 
-    def faults(self, board: dict[str, Any]) -> Lines:
-        """Return the injected faults, including those that were shorter than a step of the window."""
-        step = self.window.step
-        query = f"max_over_time(({{}})[{step:.0f}s:{SCRAPE_SECONDS}s])" if step > SCRAPE_SECONDS else "{}"
-        return [
-            (formatting.legend(annotation["textFormat"], series.labels), series)
+    def faults(self, board: dict[str, Any]) -> list[Fault]:
+        """Return the injected faults, oldest first. Their times are exact to a scrape, whatever the window's step."""
+        return sorted(
+            Fault(start, end, formatting.legend(annotation["textFormat"], series.labels))
             for annotation in board["annotations"]["list"]
-            for series in self.prometheus.over(query.format(annotation["target"]["expr"]), self.window)
-        ]
+            for series in self.prometheus.samples(annotation["target"]["expr"], self.window)
+            for start, end in _stretches(series.times)
+        )
 
     def series(self, panel: dict[str, Any], *, instant: bool) -> Iterator[tuple[str, Series, Link | None]]:
         """Yield the panel's non-empty series with legend and link. `instant` queries only the window's end."""
@@ -46,7 +49,16 @@ class Queries:
             for series in prometheus.at(query, window.end) if instant else prometheus.over(query, window):
                 if not series.empty:
                     name = formatting.legend(target.get("legendFormat", ""), series.labels)
-                    yield name, series, link(panel, target, series.labels.get("service", ""))
+                    alert = series.labels.get("alertname", NO_ALERT)
+                    to = link(panel, target, series.labels.get("service", ""))
+                    yield name, series, to or (None if alert == NO_ALERT else Link(alert=alert))
+
+
+def _stretches(times: list[float]) -> Iterator[tuple[float, float]]:
+    """Yield the start and the end of each stretch of consecutive scrapes."""
+    for _, stretch in groupby(enumerate(times), key=lambda each: round(each[1] / SCRAPE_SECONDS) - each[0]):
+        scrapes = [time for _, time in stretch]
+        yield scrapes[0], scrapes[-1] + SCRAPE_SECONDS
 
 
 def link(panel: dict[str, Any], target: dict[str, Any], service: str = "") -> Link | None:
@@ -54,5 +66,6 @@ def link(panel: dict[str, Any], target: dict[str, Any], service: str = "") -> Li
     for override in panel["fieldConfig"]["overrides"]:
         if override["matcher"] == {"id": "byFrameRefID", "options": target["refId"]}:
             url = urlsplit(override["properties"][0]["value"][0]["url"])
-            return Link(url.path.removeprefix("/d/"), service if "var-service" in url.query else "")
+            if url.path.startswith("/d/"):
+                return Link(url.path.removeprefix("/d/"), service if "var-service" in url.query else "")
     return None

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 from quicksand.base.scripts import script
-from quicksand.clients.prometheus import Prometheus, Window
+from quicksand.clients.prometheus import SCRAPE_SECONDS, Prometheus, Window
 from quicksand.observe.boards import grafana
 from quicksand.observe.plot import STYLE
-from quicksand.observe.preview import panels, png
-from quicksand.observe.preview.panels import Frame, Lines, runs, text
+from quicksand.observe.preview import formatting, panels, png
+from quicksand.observe.preview.panels import Fault, Frame, text
 from quicksand.observe.preview.queries import Queries
 from quicksand.stack import StackError
 
@@ -36,7 +36,7 @@ class Sheet:
         self._faults = self._queries.faults(board)
         self.empty: list[str] = []
         minutes = (window.end - window.start) / 60
-        faults = ", ".join(periods(self._faults)) or "active faults (none)"
+        faults = ", ".join(periods(self._faults, window)) or "active faults (none)"
         note = f"a preview drawn without Grafana; the last {minutes:.0f} minutes, UTC; red: {faults}"
         notes = textwrap.wrap(note, LINE_CHARACTERS)
         head = HEAD + LINE * (len(notes) - 1)
@@ -96,12 +96,20 @@ def save(svg: str, file: Path, *, small: bool = True) -> None:
         file.write_bytes(drawn.stdout)
 
 
-def periods(faults: Lines) -> list[str]:
-    """Describe the latest faults, each with its start and end in UTC."""
-    found = sorted((run.start, run.end, name) for name, series in faults for run in runs(series))
-    earlier = [f"{len(found) - MAX_FAULTS} earlier"] if len(found) > MAX_FAULTS else []
-    return earlier + [f"{name} {_clock(start)}-{_clock(end)}" for start, end, name in found[-MAX_FAULTS:]]
+def periods(faults: list[Fault], window: Window) -> list[str]:
+    """Describe the latest faults, each with its times in UTC, and its length if the window has both of its ends."""
+    earlier = [f"{len(faults) - MAX_FAULTS} earlier"] if len(faults) > MAX_FAULTS else []
+    return earlier + [f"{fault.name} {_period(fault, window)}" for fault in faults[-MAX_FAULTS:]]
 
 
-def _clock(time: float) -> str:
-    return datetime.fromtimestamp(time, UTC).strftime("%H:%M:%S")
+def _period(fault: Fault, window: Window) -> str:
+    def clock(time: float, day_of: float = window.end) -> str:
+        is_same_day = time // formatting.DAY == day_of // formatting.DAY
+        return datetime.fromtimestamp(time, UTC).strftime("%H:%M:%S" if is_same_day else "%b %d %H:%M:%S")
+
+    has_start = fault.start > window.start + SCRAPE_SECONDS
+    if fault.end > window.end:
+        return f"since {clock(fault.start)}" if has_start else "throughout this range"
+    if not has_start:
+        return f"until {clock(fault.end)}"
+    return f"{clock(fault.start)}-{clock(fault.end, fault.start)} ({formatting.value(fault.end - fault.start, 's')})"

@@ -7,7 +7,7 @@ groups:
     labels: {namespace: '${NAMESPACE}'}
   - alert: InvariantViolated
     expr: max by (invariant) (verify_invariant_violations{namespace="${NAMESPACE}"}) > 0
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'verify found {{ $value }} violations of invariant {{ $labels.invariant }}', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#InvariantViolated', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: LoadShed
@@ -71,13 +71,13 @@ groups:
         $externalURL }}/user/runbooks.html#EventLoopLagHigh', dashboard_url: '{{ $externalLabels.grafana_url }}/d/services'}
   - alert: CertificateExpiring
     expr: min(edge_certificate_expiry_timestamp_seconds{namespace="${NAMESPACE}"}) - time() < 21 * 86400
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: edge, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the edge''s certificate {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else
         }}has expired{{ end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#CertificateExpiring', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/services'}
   - alert: CertificateExpiring
     expr: min(edge_certificate_expiry_timestamp_seconds{namespace="${NAMESPACE}"}) - time() < 2 * 86400
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: edge, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the edge''s certificate {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else
         }}has expired{{ end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#CertificateExpiring', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/services'}
@@ -213,21 +213,21 @@ groups:
     expr: max(broker_differences{namespace="${NAMESPACE}"}) > 0 and time() - max(broker_compared_timestamp_seconds{namespace="${NAMESPACE}"})
       < 120
     for: 20s
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: RabbitMQ, namespace: '${NAMESPACE}'}
     annotations: {summary: 'RabbitMQ''s topology has drifted from its definition in {{ $value }} places: quicksand doctor
         lists them', runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerDrift', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
   - alert: BrokerAlarm
     expr: max(rabbitmq_alarms_memory_used_watermark{namespace="${NAMESPACE}"}) > 0 or max(rabbitmq_alarms_free_disk_space_watermark{namespace="${NAMESPACE}"})
       > 0
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: RabbitMQ, namespace: '${NAMESPACE}'}
     annotations: {summary: 'RabbitMQ has a memory or disk alarm, and blocks all publishers', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#BrokerAlarm', dashboard_url: '{{ $externalLabels.grafana_url }}/d/messaging'}
   - alert: BrokerMemoryHigh
     expr: max(rabbitmq_process_resident_memory_bytes{namespace="${NAMESPACE}"} / rabbitmq_resident_memory_limit_bytes{namespace="${NAMESPACE}"})
       > 0.8
     for: 1m
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: RabbitMQ, namespace: '${NAMESPACE}'}
     annotations: {summary: 'RabbitMQ''s memory is at {{ $value | humanizePercentage }} of the high watermark, at which it
         blocks publishers', runbook_url: '{{ $externalURL }}/user/runbooks.html#BrokerMemoryHigh', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/messaging'}
@@ -278,26 +278,26 @@ groups:
       > 0) unless on () (max(max_over_time(patroni_primary{namespace="${NAMESPACE}"}[5m])) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
       unless on () absent_over_time(up{namespace="${NAMESPACE}"}[1m] offset 15s)
     for: 5s
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: Postgres, namespace: '${NAMESPACE}'}
     annotations: {summary: 'Postgres has no primary: all writes fail', runbook_url: '{{ $externalURL }}/user/runbooks.html#NoPrimary',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: EtcdAway
     expr: min(timestamp(patroni_dcs_last_seen{namespace="${NAMESPACE}"}) - patroni_dcs_last_seen{namespace="${NAMESPACE}"})
       > 10 unless on () (max(max_over_time(patroni_dcs_last_seen{namespace="${NAMESPACE}"}[5m])) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 5s
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: etcd, namespace: '${NAMESPACE}'}
     annotations: {summary: 'no Postgres node reaches Patroni''s DCS (etcd, or the Kubernetes API): restore it, and restart
         no node', runbook_url: '{{ $externalURL }}/user/runbooks.html#EtcdAway', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
   - alert: EtcdSpaceLow
     expr: max(etcd_mvcc_db_total_size_in_bytes{namespace="${NAMESPACE}"} / etcd_server_quota_backend_bytes{namespace="${NAMESPACE}"})
       > 0.8
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: etcd, namespace: '${NAMESPACE}'}
     annotations: {summary: 'etcd uses {{ $value | humanizePercentage }} of its quota, beyond which no failover is possible',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#EtcdSpaceLow', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: EtcdSpaceLow
     expr: max(etcd_nospace_alarm{namespace="${NAMESPACE}"}) > 0
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: etcd, namespace: '${NAMESPACE}'}
     annotations: {summary: 'etcd is out of space, so no failover is possible: reclaim its space, and restart no Postgres node',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#EtcdSpaceLow', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: NoSynchronousStandby
@@ -305,7 +305,7 @@ groups:
       - patroni_dcs_last_seen{namespace="${NAMESPACE}"}) > 5 unless max(max_over_time(workload_updating{namespace="${NAMESPACE}",workload="postgres"}[30s]))
       > 0 unless on () (max(max_over_time(patroni_sync_standby{namespace="${NAMESPACE}"}[5m])) == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 10s
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: Postgres, namespace: '${NAMESPACE}'}
     annotations: {summary: 'Postgres has no synchronous standby: if the primary fails now, there is no automatic failover',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#NoSynchronousStandby', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
@@ -314,7 +314,7 @@ groups:
       and (last_over_time(postgres_disk_free_bytes{namespace="${NAMESPACE}"}[10m]) < 2 * 1024 * 1024 * 1024 or (predict_linear(postgres_disk_free_bytes{namespace="${NAMESPACE}"}[1h],
       4 * 3600) < 0 and postgres_disk_free_bytes{namespace="${NAMESPACE}"} offset 1h))
     for: 30s
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: Postgres, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B free: Postgres stops
         when it is full', runbook_url: '{{ $externalURL }}/user/runbooks.html#DatabaseDiskLow', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
@@ -322,20 +322,20 @@ groups:
     expr: max(backup_age_seconds{namespace="${NAMESPACE}"}) > 26 * 3600 or max(backup_log_waiting_seconds{namespace="${NAMESPACE}"})
       > 120
     for: 2m
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: Postgres, namespace: '${NAMESPACE}'}
     annotations: {summary: 'backups or WAL archiving are {{ $value | humanizeDuration }} behind: newer data may not be recoverable',
       runbook_url: '{{ $externalURL }}/user/runbooks.html#BackupBehind', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaNotStreaming
     expr: sum(patroni_postgres_streaming{namespace="${NAMESPACE}"}) == 0 unless on () (max(max_over_time(patroni_postgres_streaming{namespace="${NAMESPACE}"}[5m]))
       == 0 and on () stack:starting{namespace="${NAMESPACE}"})
     for: 10s
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: Postgres, namespace: '${NAMESPACE}'}
     annotations: {summary: 'no standby is streaming WAL: reads go to the primary, and the standbys become stale', runbook_url: '{{
         $externalURL }}/user/runbooks.html#ReplicaNotStreaming', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaLagHigh
     expr: max(replica_lag_seconds{namespace="${NAMESPACE}"}) > 3
     for: 15s
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: Postgres, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the replication lag is {{ $value | humanizeDuration }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#ReplicaLagHigh',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: ReplicaUnusable
@@ -354,7 +354,7 @@ groups:
         $externalURL }}/user/runbooks.html#RowLocked', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: SnapshotHeld
     expr: max(database_snapshot_age_seconds{namespace="${NAMESPACE}"}) > 300
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: Postgres, namespace: '${NAMESPACE}'}
     annotations: {summary: 'a Postgres snapshot has been open for {{ $value | humanizeDuration }}: quicksand doctor names
         its session', runbook_url: '{{ $externalURL }}/user/runbooks.html#SnapshotHeld', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
@@ -384,12 +384,12 @@ groups:
       (cache) (rate(cache_requests_total{namespace="${NAMESPACE}"}[2m])) < 0.5 and sum by (cache) (rate(cache_requests_total{namespace="${NAMESPACE}"}[2m]))
       > 1
     for: 1m
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: Redis, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the hit ratio of the cache {{ $labels.cache }} is only {{ $value | humanizePercentage }}', runbook_url: '{{
         $externalURL }}/user/runbooks.html#CacheHitRatioLow', dashboard_url: '{{ $externalLabels.grafana_url }}/d/data'}
   - alert: RedisEvictions
     expr: increase(redis_evicted_keys_total{namespace="${NAMESPACE}"}[5m]) > 0
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: Redis, namespace: '${NAMESPACE}'}
     annotations: {summary: 'Redis evicted {{ $value | humanize }} keys in five minutes: its memory limit is too low for the
         working set', runbook_url: '{{ $externalURL }}/user/runbooks.html#RedisEvictions', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/data'}
@@ -410,7 +410,7 @@ groups:
       * 0.001) or (max(slo:sli_error:ratio_rate30m{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 3.5 * 0.001 and
       max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[6h:1m]))
       / 360 > 3.5 * 0.001)
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few requests get a non-5xx response at the edge: {{ $value | humanizePercentage }} miss the
         SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/slo'}
@@ -421,7 +421,7 @@ groups:
       max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[6h:1m]))
       / 360 > 3.5 * 0.01)) unless (max(avg_over_time(machine_pressure_ratio{namespace="${NAMESPACE}",resource="cpu"}[5m]))
       > 0.5 and sum(rate(process_cpu_seconds_total{namespace="${NAMESPACE}",job="services"}[5m])) < 0.5)
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
         allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
@@ -431,7 +431,7 @@ groups:
       * 0.01) or (max(slo:sli_error:ratio_rate30m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 3.5 * 0.01 and
       max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[6h:1m]))
       / 360 > 3.5 * 0.01)
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {severity: page, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO,
         which allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
@@ -444,7 +444,7 @@ groups:
       * 0.001) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 0.98 * 0.001 and
       max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-availability"}[3d:1m]))
       / 4320 > 0.98 * 0.001)
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few requests get a non-5xx response at the edge: {{ $value | humanizePercentage }} miss the
         SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/slo'}
@@ -454,7 +454,7 @@ groups:
       1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 0.98 * 0.01
       and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}[3d:1m]))
       / 4320 > 0.98 * 0.01)
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
         allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
@@ -464,7 +464,7 @@ groups:
       1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 0.98 * 0.01
       and max(slo:sli_error:ratio_rate3d{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}[3d:1m]))
       / 4320 > 0.98 * 0.01)
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO,
         which allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
@@ -487,21 +487,21 @@ groups:
   - alert: AvailabilityBurning
     expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-availability"}) > 13.44 * 0.001 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-availability"})
       > 13.44 * 0.001)
-    labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, set: lab, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few requests get a non-5xx response at the edge: {{ $value | humanizePercentage }} miss the
         SLO, which allows 0.1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning', dashboard_url: '{{
         $externalLabels.grafana_url }}/d/slo'}
   - alert: OrdersLatencyBurning
     expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-orders-latency"})
       > 13.44 * 0.01)
-    labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, set: lab, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which
         allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
   - alert: SagasInTimeBurning
     expr: (max(slo:sli_error:ratio_rate1m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate5m{namespace="${NAMESPACE}",sloth_id="shop-sagas-in-time"})
       > 13.44 * 0.01)
-    labels: {severity: ticket, set: lab, namespace: '${NAMESPACE}'}
+    labels: {severity: ticket, set: lab, component: system, namespace: '${NAMESPACE}'}
     annotations: {summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO,
         which allows 1%', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/slo'}
@@ -516,27 +516,27 @@ groups:
   - alert: SagaStuck
     expr: max(sagas_in_flight{namespace="${NAMESPACE}",state="overdue"}) > 0
     for: 1m
-    labels: {severity: page, namespace: '${NAMESPACE}'}
+    labels: {component: order, severity: page, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $value }} orders are still pending after their expiry', runbook_url: '{{ $externalURL }}/user/runbooks.html#SagaStuck',
       dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: CompensationRatioHigh
     expr: sum(rate(sagas_completed_total{namespace="${NAMESPACE}",outcome!="confirmed"}[2m])) / sum(rate(sagas_completed_total{namespace="${NAMESPACE}"}[2m]))
       > 0.3 and sum(rate(sagas_completed_total{namespace="${NAMESPACE}"}[2m])) > 0.2
     for: 1m
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: order, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $value | humanizePercentage }} of the completed orders were cancelled', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#CompensationRatioHigh', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
 - name: payment
   rules:
   - alert: SettlementDiffers
     expr: max(settlement_differences{namespace="${NAMESPACE}"}) > 0
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: payment, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $value }} recently settled payments do not match the provider''s ledger', runbook_url: '{{
         $externalURL }}/user/runbooks.html#SettlementDiffers', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: SettlementMissed
     expr: max(settlement_due_seconds{namespace="${NAMESPACE}"}) > 3600
     for: 1m
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: payment, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the daily reconciliation with the provider''s ledger is overdue by {{ $value | humanizeDuration
         }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#SettlementMissed', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
@@ -544,30 +544,30 @@ groups:
     expr: sum(increase(payment_updates_total{namespace="${NAMESPACE}",trigger="poll"}[2m])) > 5 and sum(rate(payment_updates_total{namespace="${NAMESPACE}",trigger="poll"}[2m]))
       > sum(rate(payment_updates_total{namespace="${NAMESPACE}",trigger="webhook"}[2m]))
     for: 30s
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: payment, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'most confirmations and refunds are detected by polling, because the provider''s webhooks are lost
         or late', runbook_url: '{{ $externalURL }}/user/runbooks.html#WebhooksMissing', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
   - alert: ChargesRejected
     expr: sum(increase(payment_rejections_total{namespace="${NAMESPACE}"}[1h])) > 4.5
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: payment, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'the provider has rejected {{ $value | humanize }} requests for a charge within an hour, and tried
         no card', runbook_url: '{{ $externalURL }}/user/runbooks.html#ChargesRejected', dashboard_url: '{{ $externalLabels.grafana_url
         }}/d/overview'}
   - alert: ChargeDisputed
     expr: sum(increase(payment_disputes_total{namespace="${NAMESPACE}",event="opened"}[1d])) > 0 and max(payment_disputed{namespace="${NAMESPACE}"})
       > 0
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: payment, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'a customer has disputed a charge within the last day, and the provider awaits an answer', runbook_url: '{{
         $externalURL }}/user/runbooks.html#ChargeDisputed', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: ChargeOverRefunded
     expr: sum(increase(payment_excesses_total{namespace="${NAMESPACE}"}[1d])) > 0
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: payment, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: 'a customer has got back more than was due, within the last day', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#ChargeOverRefunded', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
   - alert: DisputesUnknown
     expr: sum by (missing) (increase(payment_disputes_unknown_total{namespace="${NAMESPACE}"}[1h])) > 0
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: payment, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ if eq $labels.missing "webhook" }}a dispute was found late: the webhook endpoint may lack the
         dispute events{{ else }}disputes go unnoticed: the API key may not read them, or the gateway does not report them{{
         end }}', runbook_url: '{{ $externalURL }}/user/runbooks.html#DisputesUnknown', dashboard_url: '{{ $externalLabels.grafana_url
@@ -580,7 +580,7 @@ groups:
       / sum(rate(emails_total{namespace="${NAMESPACE}"}[6h])) > 0.5 and sum(increase(emails_total{namespace="${NAMESPACE}",result="failed"}[6h]))
       > 5
     for: 30s
-    labels: {severity: ticket, namespace: '${NAMESPACE}'}
+    labels: {component: notification, severity: ticket, namespace: '${NAMESPACE}'}
     annotations: {summary: '{{ $value | humanizePercentage }} of the emails fail permanently', runbook_url: '{{ $externalURL
         }}/user/runbooks.html#EmailsFailing', dashboard_url: '{{ $externalLabels.grafana_url }}/d/overview'}
 - name: slo-availability

@@ -6,6 +6,7 @@ groups:
     expr: (max(slo:sli_error:ratio_rate5m{sloth_id="shop-availability"}) > 13.44 * 0.001 and max(slo:sli_error:ratio_rate1h{sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-availability"}[1h:1m])) / 60 > 13.44 * 0.001) or (max(slo:sli_error:ratio_rate30m{sloth_id="shop-availability"}) > 3.5 * 0.001 and max(slo:sli_error:ratio_rate6h{sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-availability"}[6h:1m])) / 360 > 3.5 * 0.001)
     labels:
       severity: page
+      component: system
     annotations:
       summary: 'too few requests get a non-5xx response at the edge: {{ $value | humanizePercentage }} miss the SLO, which allows 0.1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
@@ -14,6 +15,7 @@ groups:
     expr: ((max(slo:sli_error:ratio_rate5m{sloth_id="shop-orders-latency"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-orders-latency"}[1h:1m])) / 60 > 13.44 * 0.01) or (max(slo:sli_error:ratio_rate30m{sloth_id="shop-orders-latency"}) > 3.5 * 0.01 and max(slo:sli_error:ratio_rate6h{sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-orders-latency"}[6h:1m])) / 360 > 3.5 * 0.01)) unless (max(avg_over_time(machine_pressure_ratio{resource="cpu"}[5m])) > 0.5 and sum(rate(process_cpu_seconds_total{job="services"}[5m])) < 0.5)
     labels:
       severity: page
+      component: system
     annotations:
       summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
@@ -22,6 +24,7 @@ groups:
     expr: (max(slo:sli_error:ratio_rate5m{sloth_id="shop-sagas-in-time"}) > 13.44 * 0.01 and max(slo:sli_error:ratio_rate1h{sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-sagas-in-time"}[1h:1m])) / 60 > 13.44 * 0.01) or (max(slo:sli_error:ratio_rate30m{sloth_id="shop-sagas-in-time"}) > 3.5 * 0.01 and max(slo:sli_error:ratio_rate6h{sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-sagas-in-time"}[6h:1m])) / 360 > 3.5 * 0.01)
     labels:
       severity: page
+      component: system
     annotations:
       summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'
@@ -33,6 +36,7 @@ groups:
     expr: (max(slo:sli_error:ratio_rate2h{sloth_id="shop-availability"}) > 1.4 * 0.001 and max(slo:sli_error:ratio_rate1d{sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-availability"}[1d:1m])) / 1440 > 1.4 * 0.001) or (max(slo:sli_error:ratio_rate6h{sloth_id="shop-availability"}) > 0.98 * 0.001 and max(slo:sli_error:ratio_rate3d{sloth_id="shop-availability"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-availability"}[3d:1m])) / 4320 > 0.98 * 0.001)
     labels:
       severity: ticket
+      component: system
     annotations:
       summary: 'too few requests get a non-5xx response at the edge: {{ $value | humanizePercentage }} miss the SLO, which allows 0.1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#AvailabilityBurning'
@@ -41,6 +45,7 @@ groups:
     expr: (max(slo:sli_error:ratio_rate2h{sloth_id="shop-orders-latency"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-orders-latency"}[1d:1m])) / 1440 > 1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{sloth_id="shop-orders-latency"}) > 0.98 * 0.01 and max(slo:sli_error:ratio_rate3d{sloth_id="shop-orders-latency"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-orders-latency"}[3d:1m])) / 4320 > 0.98 * 0.01)
     labels:
       severity: ticket
+      component: system
     annotations:
       summary: 'too few orders are accepted within 300 ms: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#OrdersLatencyBurning'
@@ -49,6 +54,7 @@ groups:
     expr: (max(slo:sli_error:ratio_rate2h{sloth_id="shop-sagas-in-time"}) > 1.4 * 0.01 and max(slo:sli_error:ratio_rate1d{sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-sagas-in-time"}[1d:1m])) / 1440 > 1.4 * 0.01) or (max(slo:sli_error:ratio_rate6h{sloth_id="shop-sagas-in-time"}) > 0.98 * 0.01 and max(slo:sli_error:ratio_rate3d{sloth_id="shop-sagas-in-time"}) * max(count_over_time(slo:objective:ratio{sloth_id="shop-sagas-in-time"}[3d:1m])) / 4320 > 0.98 * 0.01)
     labels:
       severity: ticket
+      component: system
     annotations:
       summary: 'too few orders have their outcome within 10 s: {{ $value | humanizePercentage }} miss the SLO, which allows 1%'
       runbook_url: '{{ $externalURL }}/user/runbooks.html#SagasInTimeBurning'

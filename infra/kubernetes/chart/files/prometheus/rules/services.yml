@@ -6,6 +6,7 @@ groups:
     expr: max(sagas_in_flight{state="overdue"}) > 0
     for: 1m
     labels:
+      component: order
       severity: page
     annotations:
       summary: '{{ $value }} orders are still pending after their expiry'
@@ -15,6 +16,7 @@ groups:
     expr: sum(rate(sagas_completed_total{outcome!="confirmed"}[2m])) / sum(rate(sagas_completed_total[2m])) > 0.3 and sum(rate(sagas_completed_total[2m])) > 0.2
     for: 1m
     labels:
+      component: order
       severity: ticket
     annotations:
       summary: '{{ $value | humanizePercentage }} of the completed orders were cancelled'
@@ -25,6 +27,7 @@ groups:
   - alert: SettlementDiffers
     expr: max(settlement_differences) > 0
     labels:
+      component: payment
       severity: ticket
     annotations:
       summary: '{{ $value }} recently settled payments do not match the provider''s ledger'
@@ -34,6 +37,7 @@ groups:
     expr: max(settlement_due_seconds) > 3600
     for: 1m
     labels:
+      component: payment
       severity: ticket
     annotations:
       summary: the daily reconciliation with the provider's ledger is overdue by {{ $value | humanizeDuration }}
@@ -43,6 +47,7 @@ groups:
     expr: sum(increase(payment_updates_total{trigger="poll"}[2m])) > 5 and sum(rate(payment_updates_total{trigger="poll"}[2m])) > sum(rate(payment_updates_total{trigger="webhook"}[2m]))
     for: 30s
     labels:
+      component: payment
       severity: ticket
     annotations:
       summary: most confirmations and refunds are detected by polling, because the provider's webhooks are lost or late
@@ -51,6 +56,7 @@ groups:
   - alert: ChargesRejected
     expr: sum(increase(payment_rejections_total[1h])) > 4.5
     labels:
+      component: payment
       severity: ticket
     annotations:
       summary: the provider has rejected {{ $value | humanize }} requests for a charge within an hour, and tried no card
@@ -59,6 +65,7 @@ groups:
   - alert: ChargeDisputed
     expr: sum(increase(payment_disputes_total{event="opened"}[1d])) > 0 and max(payment_disputed) > 0
     labels:
+      component: payment
       severity: ticket
     annotations:
       summary: a customer has disputed a charge within the last day, and the provider awaits an answer
@@ -67,6 +74,7 @@ groups:
   - alert: ChargeOverRefunded
     expr: sum(increase(payment_excesses_total[1d])) > 0
     labels:
+      component: payment
       severity: ticket
     annotations:
       summary: a customer has got back more than was due, within the last day
@@ -75,6 +83,7 @@ groups:
   - alert: DisputesUnknown
     expr: sum by (missing) (increase(payment_disputes_unknown_total[1h])) > 0
     labels:
+      component: payment
       severity: ticket
     annotations:
       summary: '{{ if eq $labels.missing "webhook" }}a dispute was found late: the webhook endpoint may lack the dispute events{{ else }}disputes go unnoticed: the API key may not read them, or the gateway does not report them{{ end }}'
@@ -86,6 +95,7 @@ groups:
     expr: sum(rate(emails_total{result="failed"}[5m])) / sum(rate(emails_total[5m])) > 0.2 and sum(increase(emails_total{result="failed"}[5m])) > 5 or sum(rate(emails_total{result="failed"}[6h])) / sum(rate(emails_total[6h])) > 0.5 and sum(increase(emails_total{result="failed"}[6h])) > 5
     for: 30s
     labels:
+      component: notification
       severity: ticket
     annotations:
       summary: '{{ $value | humanizePercentage }} of the emails fail permanently'
