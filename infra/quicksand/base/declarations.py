@@ -19,17 +19,23 @@ NO_NUMBER = "write a number, or null to switch an optional limit off: false, off
 _adapter = lru_cache(TypeAdapter)  # cached, because building an adapter takes far longer than a validation
 
 
-class _Loader(yaml.SafeLoader):
+class _Loader(yaml.CSafeLoader):
     """Rejects duplicate keys, as YAML requires. PyYAML would keep the last value."""
 
-    def compose_mapping_node(self, anchor: Any) -> yaml.MappingNode:
-        node, seen = super().compose_mapping_node(anchor), set()
-        for key, _ in node.value:
+    def __init__(self, stream: str) -> None:
+        super().__init__(stream)
+        self._checked: set[yaml.Node] = set()
+
+    def flatten_mapping(self, node: yaml.MappingNode) -> None:
+        """Check a mapping once, before `<<` adds keys that its own may override."""
+        seen = set()
+        for key, _ in () if node in self._checked else node.value:
             if isinstance(key, yaml.ScalarNode):
                 if key.value in seen:
                     raise yaml.MarkedYAMLError(problem=f"{key.value} is there twice", problem_mark=key.start_mark)
                 seen.add(key.value)
-        return node
+        self._checked.add(node)
+        super().flatten_mapping(node)
 
 
 def load(file: Path, replacements: Mapping[str, str] | None = None) -> Any:

@@ -64,3 +64,8 @@ def test_booleans_and_null_stay_valid_where_they_are_expected(tmp_path):
     gates = profile(tmp_path, "phases: [[1, 1]], stops: on, gates: {objectives: off, gap: null, unasked: 0}").gates
     assert (gates.objectives, gates.gap, gates.unasked) == (False, None, 0)
     assert declarations.validated(list[float | bool], [True, 2], tmp_path) == [True, 2]
+
+
+def test_a_key_may_override_a_merged_one(tmp_path):
+    (tmp_path / "merged.yml").write_text("a: &a {x: 1}\nb: {c: &c {<<: *a, x: 2}}\nd: {<<: *c}")
+    assert declarations.load(tmp_path / "merged.yml") == {"a": {"x": 1}, "b": {"c": {"x": 2}}, "d": {"x": 2}}
