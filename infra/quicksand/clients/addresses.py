@@ -33,6 +33,10 @@ VARIABLES = {
 SIMULATOR_VARIABLES = {name: simulator.http.variable for name, simulator in SIMULATORS.items()}
 SECRETS = {"verifier_password": "verifier", "monitor_password": "monitor"}  # field of `Addresses` -> user
 
+# Aliases are evaluated late. `dataclass` would evaluate the lazy names themselves, and import SQLAlchemy.
+type _Servers = Servers
+type _Databases = Mapping[str, DatabaseSettings]
+
 
 @dataclass(frozen=True)
 class Addresses:
@@ -52,9 +56,9 @@ class Addresses:
     verifier_password: str
     monitor_password: str
     pushgateway: str = ""
-    own: Servers | None = None
+    own: _Servers | None = None
     replaced: frozenset[str] = frozenset()  # simulators that the services no longer use
-    sidecars: Mapping[str, DatabaseSettings] = dataclasses.field(default_factory=dict)
+    sidecars: _Databases = dataclasses.field(default_factory=dict)
     sidecar_roles: Mapping[str, str] = dataclasses.field(default_factory=dict)
 
     def role_of(self, service: str) -> str:
