@@ -19,7 +19,7 @@ from quicksand.base.services import HOSTED, SERVICES
 from quicksand.contracts import committed, messages
 from quicksand.stack import Report, Stack, StackError
 from quicksand.stack.rollout import Rollout
-from quicksand.topology import leftovers
+from quicksand.topology import leftovers, sink
 from quicksand.topology.files import Row
 from quicksand.topology.management import Management, ManagementError
 
@@ -67,6 +67,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
         yield
         undo.pop_all()
 
+    _remove_sink(stack)
     latest = _load(stack)
     record = _snapshot_to_store(latest or old or Snapshot(), code, accept)
     if record != latest and not _store(stack, record) and old:
@@ -125,6 +126,7 @@ def _bindings(stack: Stack, subscriptions: Collection[tuple[str, str]]) -> list[
 def _unbind(stack: Stack, rows: list[Row], report: Report) -> None:
     with suppress(StackError, ManagementError):
         broker = _broker(stack)
+        sink.replace(broker, rows)
         for row in rows:
             broker.delete("bindings", row["vhost"], "e", row["source"], "q", row["destination"], row["properties_key"])
         for service, name in sorted({*map(_subscription, rows)}):
@@ -149,7 +151,14 @@ def _bind(stack: Stack, rows: list[Row], report: Report) -> None:
     except (StackError, ManagementError) as error:
         report(f"warning: the broker has not restored the subscriptions ({error}): run {COMMAND} with the old code")
     else:
+        _remove_sink(stack)
         report("the subscriptions are restored; quicksand backfill delivers the events that a service has missed")
+
+
+def _remove_sink(stack: Stack) -> None:
+    with suppress(StackError, ManagementError):  # the next `up` tries again
+        if "rabbitmq-management" in stack.places:
+            sink.remove(_broker(stack))
 
 
 def _subscription(binding: Row) -> tuple[str, str]:

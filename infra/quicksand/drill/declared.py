@@ -178,7 +178,7 @@ def _missing_role_error(name: str, roles: Roles, variables: Mapping[str, str]) -
         return InapplicableError(f"the drill {name} needs a service: add one with quicksand new-service")
     entry = variables["$ENTRY"]
     if "$EVENT" in variables:
-        needs = f"an event of {entry} that has one subscriber and is not in without_subscribers"
+        needs = f"an event of {entry} that has exactly one subscriber"
         return InapplicableError(f"the drill {name} needs {needs}: any other one would be lost")
     if roles.subscriber or roles.event:
         return StackError(

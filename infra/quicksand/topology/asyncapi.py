@@ -8,7 +8,7 @@ from chassis.messaging.events import Contract, Envelope, Event
 from chassis.messaging.payloads import read_keys, written_keys
 from chassis.messaging.publishing.message import ONE, SEVERAL
 from chassis.messaging.schemas import AsSent
-from quicksand.topology.contracts import publishers
+from quicksand.topology.contracts import Undescribed, publishers
 
 SCHEMAS = "#/components/schemas"
 BATCH = "batch"  # the key of a channel's second message type, a list of events
@@ -130,10 +130,11 @@ def batch(event: type[Event]) -> dict[str, Any]:
 def operations(contracts: Sequence[Contract]) -> dict[str, Any]:
     """Describe each service's send and receive operations. `x-reads` lists the fields that a consumer reads."""
     published = publishers(contracts)
+    consumed = {type_ for contract in contracts for type_ in contract.homes}
     found: dict[str, Any] = {}
     for contract in contracts:
         for event in contract.publishes:
-            lenient = event in contract.without_subscribers
+            lenient = event.type not in consumed or issubclass(event, Undescribed)
             found[f"{contract.service}.publishes.{event.type}"] = operation(contract, event, "send") | {
                 "bindings": {"amqp": {"deliveryMode": 2, "mandatory": not lenient, "bindingVersion": "0.3.0"}}
             }

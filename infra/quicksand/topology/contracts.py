@@ -1,6 +1,6 @@
 """Loads the services' messaging contracts, from `events.py` or an external service's manifest, and cross-checks them.
 
-An event without a publisher never arrives, and an event without a consumer is silently lost. Both are rejected here.
+An event that has no publisher, or two, is rejected here. So is a subscriber that requires a field it lacks.
 """
 
 import importlib
@@ -71,7 +71,7 @@ def _external_contract(service: Service, owners: Mapping[str, Service]) -> Contr
         consumes[vhost] = (*consumes.get(vhost, ()), _undescribed(type_))
     publishes = tuple(map(_undescribed, dict.fromkeys(service.publishes)))
     named = {owners[type_].vhost: owners[type_].name for type_ in service.consumes}
-    return Contract(service.name, service.vhost, publishes, consumes, without_subscribers=publishes, owners=named)
+    return Contract(service.name, service.vhost, publishes, consumes, owners=named)
 
 
 def _undescribed(type_: str) -> type[Event]:
@@ -108,14 +108,11 @@ def _contradictions(contracts: Sequence[Contract]) -> Iterator[str]:
         for vhost, events in contract.consumes.items():
             for event in events:
                 yield from _consumer_errors(contract, vhost, event, published)
-            if (named := contract.owner(vhost)) != owners[vhost]:
+            if (named := contract.owners.get(vhost, owners[vhost])) != owners[vhost]:
                 yield (
                     f"{contract.service} names {named} as the owner of vhost {vhost}, which is {owners[vhost]}: it"
-                    " would dead-letter all that is published there, so correct `owners` in its contract"
+                    " would dead-letter all that is published there, so remove `owners` from its contract"
                 )
-    consumed = {event.type for contract in contracts for events in contract.consumes.values() for event in events}
-    for contract in contracts:
-        yield from _publisher_errors(contract, consumed)
 
 
 def _consumer_errors(
@@ -136,16 +133,3 @@ def _consumer_errors(
             f"{contract.service}'s copy of {event.type} requires {', '.join(lacking)}, which the publisher does not"
             " send: give it a default or let the publisher add it"
         )
-
-
-def _publisher_errors(contract: Contract, consumed: set[str]) -> Iterator[str]:
-    published = {event.type for event in contract.publishes}
-    declared = {event.type for event in contract.without_subscribers}
-    problems = {
-        "publishes {}, which no service consumes: subscribe to it, or declare it in without_subscribers": (
-            published - consumed - declared
-        ),
-        "declares {} in without_subscribers but does not publish it": declared - published,
-    }
-    for message, types in problems.items():
-        yield from (f"{contract.service} {message.format(type_)}" for type_ in sorted(types))

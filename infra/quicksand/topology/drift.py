@@ -7,6 +7,7 @@ checked. Within those vhosts, an undeclared object is a difference too.
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from quicksand.topology import sink
 from quicksand.topology.files import Definitions, Row, users_of, vhosts_of
 from quicksand.topology.leftovers import owner, removed_services
 from quicksand.topology.management import Management
@@ -54,7 +55,7 @@ def differences(definitions: Definitions, management: Management) -> list[str]:
             lines.append(f"missing vhost {vhost}: {APPLY}")
             continue
         for section, kind in KINDS.items():
-            here = [row for row in live.get(section, []) if owner(row) not in removed]
+            here = [row for row in live.get(section, []) if owner(row) not in removed and not sink.has(row)]
             expected, found = (named(kind, vhost, rows) for rows in (definitions.get(section, []), here))
             lines += compare(kind, vhost, expected, found)
     return lines

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator
 from contextlib import redirect_stdout
 from dataclasses import replace
 from importlib import import_module
-from pathlib import Path
 
 from pydantic import BaseModel
 
@@ -26,7 +25,8 @@ def of_service(service: str) -> Snapshot | None:
 
     If a module cannot be imported here, that file stands for the service's own schemas, too. Returns `None` without it.
     """
-    generated = _generated(service)
+    import_module(service)
+    generated = Snapshot.of_project(service)
     try:
         with redirect_stdout(sys.stderr):  # stdout is reserved for the job's result
             contract = import_module(f"{service}.events").CONTRACT
@@ -39,16 +39,6 @@ def of_service(service: str) -> Snapshot | None:
     return Snapshot(others.services, _events(contract, others) | stored, others.accepted, intake=intake)
 
 
-def _generated(service: str) -> Snapshot | None:
-    """Read the file from the checkout or the image that has the service. An exported service has none."""
-    folders = Path(import_module(service).__path__[0]).parents
-    if (file := next((each / FILE for each in folders if (each / FILE).is_file()), None)) is None:
-        return None
-    if (snapshot := Snapshot.parse(file.read_text(encoding="utf-8-sig", errors="replace"))) is None:
-        raise SystemExit(f"{FILE} is not as quicksand generate wrote it: restore it from git")
-    return snapshot if service in snapshot.services else None
-
-
 def _events(contract: Contract, others: Snapshot) -> dict[str, Payload]:
     service, found = contract.service, {}
     for event in contract.publishes:
@@ -57,8 +47,8 @@ def _events(contract: Contract, others: Snapshot) -> dict[str, Payload]:
         found[event.type] = Payload("event", service, written(event), readers)
     for vhost, events in contract.consumes.items():
         for event in events:
-            unknown = Payload("event", contract.owner(vhost), None, {})
-            payload = found.get(event.type) or others.payloads.get(event.type, unknown)
+            known = found.get(event.type) or others.payloads.get(event.type)
+            payload = known or Payload("event", contract.owner(vhost), None, {})
             found[event.type] = replace(payload, readers={**payload.readers, service: expected(event)}, earlier=[])
     return found
 

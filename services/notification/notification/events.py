@@ -2,7 +2,7 @@
 
 from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
-from quicksand_email import PUBLISHED, RepeatRejected
+from quicksand_email import PUBLISHED
 
 
 class OrderConfirmed(Event, type="order.confirmed.v1"):
@@ -61,6 +61,4 @@ CONTRACT = Contract(
         "orders": (OrderConfirmed, OrderCancelled, ErasureRequested),
         "payments": (PaymentRefunded, PaymentRefundOwed, PaymentRefundSettled),
     },
-    without_subscribers=(RepeatRejected,),
-    owners={"orders": "order", "payments": "payment"},
 )

@@ -105,5 +105,4 @@ CONTRACT = Contract(
         ),
         "notifications": (NotificationSent, NotificationFailed, erasure_report("notification")),
     },
-    owners={"payments": "payment", "notifications": "notification"},
 )

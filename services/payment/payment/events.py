@@ -6,16 +6,6 @@ from chassis.messaging import Contract, Event
 from chassis.personal import ErasureRequested, erasure_report
 from quicksand_payment import (
     PUBLISHED,
-    PaymentAuthorized,
-    PaymentCaptureRejected,
-    PaymentCardSaved,
-    PaymentDisputeClosed,
-    PaymentDisputeOpened,
-    PaymentExternallyRefunded,
-    PaymentHoldExpired,
-    PaymentPartiallyRefunded,
-    PaymentRefundRejected,
-    RepeatRejected,
 )
 
 
@@ -38,18 +28,5 @@ CONTRACT = Contract(
     service="payment",
     vhost="payments",
     publishes=(*PUBLISHED, erasure_report("payment")),
-    without_subscribers=(
-        PaymentDisputeOpened,
-        PaymentDisputeClosed,
-        PaymentCardSaved,
-        PaymentPartiallyRefunded,
-        PaymentRefundRejected,
-        PaymentExternallyRefunded,
-        PaymentAuthorized,
-        PaymentHoldExpired,
-        PaymentCaptureRejected,
-        RepeatRejected,
-    ),
     consumes={"orders": (OrderPlaced, OrderCancelled, ErasureRequested)},
-    owners={"orders": "order"},
 )

@@ -79,7 +79,6 @@ def project(tmp_path_factory):
         booking / "events.py",
         ("\n\nCONTRACT = Contract(", PAGED),
         ("consumes={", 'consumes={"pages": (PagerSent,), '),
-        ("owners={", 'owners={"pages": "pager", '),
     )
     edit(booking / "handlers.py", ("from booking.models", "from booking.events import PagerSent\nfrom booking.models"))
     write(booking / "handlers.py", (booking / "handlers.py").read_text() + HANDLER)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from chassis.contracts.snapshot import FILE
 from outside.checkout import copy_code
 from outside.flowing import orders_flowing
 from outside.shop import Shop
@@ -41,6 +42,8 @@ def migrate(stack: NativeStack, tmp_path: Path) -> Iterator[Callable[..., str]]:
     """Runs the next version's job, whose migration has this line in it; undone at the end. Returns what it prints."""
     before = stack.sql("SELECT version_num FROM alembic_version", "orders")
     copy_code(CHECKOUT / "services" / "order" / "order", tmp_path / "order")
+    (tmp_path / FILE).parent.mkdir()
+    (tmp_path / FILE).write_bytes((CHECKOUT / FILE).read_bytes())
     secrets = passwords.directory(stack.layout, "migrate-order")
     variables = {"QS_DATABASE_HOSTS": postgres.hosts(stack.plan), "QS_SECRETS_DIR": str(secrets)}
 

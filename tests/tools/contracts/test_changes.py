@@ -36,7 +36,7 @@ def events(writes, reads):
         () if fields is None else (create_model("Ended", __base__=Event, __cls_kwargs__={"type": TYPE}, **fields),)
         for fields in (writes, reads)
     )
-    wallet = Contract("wallet", "wallets", (), {"rides": consumed}, owners={"rides": "ride"})
+    wallet = Contract("wallet", "wallets", (), {"rides": consumed})
     return describe([Contract("ride", "rides", published, {}), wallet], {})
 
 
@@ -522,6 +522,23 @@ def test_up_finds_the_services_events_effects_and_timers():
     code = deployed._describe_code(pytest.fail)
     assert code.payloads.keys() == committed.generated().payloads.keys()
     assert {each.kind for each in code.payloads.values()} == {"event", "effect", "timer"}
+
+
+def test_removing_the_service_that_is_the_last_subscriber_must_be_accepted_once(repository, up):
+    alone = replace(events({}, None), services=["ride"])
+    repository.commit(both())
+    up(both())
+    repository.rejects(alone, "its last subscriber, wallet, is gone")
+    with pytest.raises(StackError, match=f"quicksand up --accept {TYPE}"):
+        up(alone)
+    repository.commit(alone, TYPE)
+    up(alone)
+
+
+def test_a_renamed_subscriber_needs_no_acceptance(repository):
+    repository.commit(old := both())
+    payload = replace(old.payloads[TYPE], readers={"purse": old.payloads[TYPE].readers["wallet"]})
+    assert repository.commit(replace(old, services=["purse", "ride"], payloads={TYPE: payload})) == []
 
 
 def test_a_renamed_publisher_is_a_warning_and_no_removal(repository):

@@ -39,10 +39,8 @@ def contract(
     service: str,
     publishes: tuple[type[Event], ...] = (),
     consumes: dict[str, tuple[type[Event], ...]] | None = None,
-    without_subscribers: tuple[type[Event], ...] = (),
 ) -> Contract:
-    owners = {vhost: vhost.removesuffix("s") for vhost in consumes or {}}
-    return Contract(service, f"{service}s", publishes, consumes or {}, without_subscribers, owners)
+    return Contract(service, f"{service}s", publishes, consumes or {})
 
 
 KITCHEN = contract("kitchen", (Brewed,))
@@ -76,15 +74,13 @@ def test_an_event_cannot_be_consumed_from_a_vhost_that_it_is_not_published_in() 
     assert sentence.endswith("it is published in kitchens")
 
 
-def test_an_event_that_nobody_consumes_must_be_declared_so() -> None:
-    assert refused(KITCHEN).startswith("kitchen publishes tea.brewed.v1, which no service consumes")
-    check_contracts([contract("kitchen", (Brewed,), without_subscribers=(Brewed,))])
-
-
-def test_a_new_subscriber_needs_no_edit_in_the_publisher() -> None:
-    contracts = [contract("kitchen", (Brewed,), without_subscribers=(Brewed,)), TABLE]
-    check_contracts(contracts)
-    assert "table.p00" in {row["destination"] for row in definitions.build(contracts, 1)["bindings"]}
+@pytest.mark.parametrize("listed", [(), (Brewed,)])
+def test_an_event_is_mandatory_once_it_has_a_subscriber_whatever_the_publisher_lists(listed) -> None:
+    kitchen = replace(KITCHEN, without_subscribers=listed)
+    for contracts in ([kitchen], [kitchen, TABLE]):
+        check_contracts(contracts)
+        sent = asyncapi.operations(contracts)["kitchen.publishes.tea.brewed.v1"]
+        assert sent["bindings"]["amqp"]["mandatory"] is (TABLE in contracts)
 
 
 def external(name: str, **events: list[str]) -> Service:
@@ -120,20 +116,13 @@ def test_a_broker_without_any_service_has_the_stacks_own_users() -> None:
     assert users_of(built) == ["monitor", "topology"]
 
 
-def test_an_event_declared_without_subscribers_must_be_published() -> None:
-    odd = contract("kitchen", (Brewed,), without_subscribers=(Spilled,))
-    assert refused(odd, TABLE) == "kitchen declares tea.spilled.v1 in without_subscribers but does not publish it"
-
-
 def test_an_event_has_one_publisher() -> None:
     assert refused(KITCHEN, contract("garden", (Brewed,)), TABLE).startswith(
         "kitchen and garden both publish tea.brewed.v1"
     )
 
 
-def test_the_owner_of_a_vhost_must_be_named_and_be_the_one_that_publishes_there() -> None:
-    with pytest.raises(ValueError, match="table consumes from vhost kitchens without naming its owner"):
-        replace(TABLE, owners={})
+def test_a_named_owner_of_a_vhost_must_be_the_one_that_publishes_there() -> None:
     sentence = refused(KITCHEN, replace(TABLE, owners={"kitchens": "cellar"}))
     assert sentence.startswith("table names cellar as the owner of vhost kitchens, which is kitchen")
 

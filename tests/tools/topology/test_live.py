@@ -40,7 +40,6 @@ def definitions() -> Definitions:
             contract,
             vhost=f"scratch-{contract.vhost}",
             consumes={f"scratch-{vhost}": events for vhost, events in contract.consumes.items()},
-            owners={f"scratch-{vhost}": owner for vhost, owner in contract.owners.items()},
         )
         for contract in load()
     ]

@@ -43,9 +43,7 @@ def add_types(file: Path) -> None:
     pairs = zip(names, TYPES, strict=True)
     classes = "".join(f'class {name}(Event, type="{type_}"):\n    """An event."""\n\n\n' for name, type_ in pairs)
     text = file.read_text().replace("CONTRACT =", f"{classes}CONTRACT =")
-    for field in ("publishes=(", "without_subscribers=("):
-        text = text.replace(field, f"{field}{', '.join(names)}, ")
-    file.write_text(text)
+    file.write_text(text.replace("publishes=(", f"publishes=({', '.join(names)}, "))
 
 
 async def becomes(database: str, query: str, value: str) -> None:

@@ -30,7 +30,7 @@ def main() -> None:
         elif arguments.command == "retire":
             retire(running(arguments.stack), arguments.name, volumes=arguments.volumes)
         else:
-            commands.remove(listed(" ".join(arguments.name)), dry_run=arguments.dry_run)
+            commands.remove(listed(" ".join(arguments.name)), dry_run=arguments.dry_run, accept=arguments.accept)
     except StackError as error:
         sys.exit(str(error))
 
@@ -58,6 +58,7 @@ def _parser() -> Parser:
     for each in (new, debug, export, retire):
         each.add_argument("name")
     remove.add_argument("name", nargs="+", help="remove services that depend on each other together")
+    remove.add_argument("--accept", action="append", default=[], metavar="EVENT", help="it may lose all subscribers")
     for each in (debug, retire):
         each.add_argument("--stack", help="stack name (default: $STACK, or the last one started)")
     retire.add_argument("--volumes", action="store_true", help="delete its database, too")

@@ -57,9 +57,6 @@ def with_engine(plan: Plan, *, dry_run: bool) -> None:
             f"{plan.name} would need fields that the committed events lack: run quicksand generate and commit first"
         ) from None
     _print(plan.advice)
-    optional = {event.type for one in load() if one.service in SERVICES for event in one.without_subscribers}
-    for event in (each for each in plan.events if each.type in optional):
-        _print(f"take {event.type} out of without_subscribers in {event.publisher}: a missing queue could lose it")
 
 
 def replace_copy(plan: Plan, *, dry_run: bool) -> None:
@@ -98,7 +95,7 @@ def add(name: str, write: Callable[[Trial], None], *, dry_run: bool, page: str =
     _print(NEXT.format(test=f"{test} services/{name}", manual=template.MANUAL, page=page))
 
 
-def remove(names: Sequence[str], *, dry_run: bool) -> None:
+def remove(names: Sequence[str], *, dry_run: bool, accept: Sequence[str] = ()) -> None:
     """Delete services, all or none. Raises `StackError` if another one needs them, or if work would be lost."""
     names = list(dict.fromkeys(names))
     for name in names or [""]:
@@ -111,8 +108,11 @@ def remove(names: Sequence[str], *, dry_run: bool) -> None:
             shutil.rmtree(trial.root / "services" / name)
         _print(f"generating everything without {', '.join(names)}")
         try:
-            trial.python("-m", "quicksand.dev.generate")
+            trial.python("-m", "quicksand.dev.generate", *(f"--accept={name}" for name in accept))
         except StackError as error:
+            if "quicksand generate --accept" in str(error):
+                again = f"quicksand remove-service {' '.join(names)} --accept"
+                raise StackError(str(error).replace("quicksand generate --accept", again)) from None
             other = "" if IN_PROJECT else ", or start without these services: quicksand init NAME"
             raise StackError(f"{error}\nnothing was removed: change or delete that file first{other}") from None
         changes = trial.changes()

@@ -7,8 +7,10 @@ The Compose files are Quicksand's, without the components that NAME does not nee
 import json
 import re
 import shutil
+import subprocess
 import sys
 from collections.abc import Iterator
+from importlib import import_module
 from importlib.metadata import requires
 from pathlib import Path
 
@@ -19,7 +21,7 @@ from packaging.utils import canonicalize_name
 from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.compose_files import ROOT
 from quicksand.dev.generate import services
-from quicksand.dev.scaffold import dependency, documents, pruned, sources
+from quicksand.dev.scaffold import contract_source, dependency, documents, pruned, sources
 from quicksand.topology.files import dump_definitions, read_definitions
 
 TEMPLATE = CHECKOUT / "infra" / "templates" / "repository"
@@ -40,6 +42,7 @@ def main() -> None:
     simulators = [one.name for one in sources.simulators_of(CHECKOUT / "services" / name)]
     for place in (*COPIED, *(f"services/{each}" for each in (name, *simulators))):
         copy(CHECKOUT / place, out / place, tests=place == f"services/{name}")
+    complete_contract(name, out)
     definitions = pruned.topology(read_definitions(), name)
     files = services.files()
     for path, text in files.items():
@@ -68,6 +71,15 @@ def main() -> None:
     copier.run_copy(str(TEMPLATE), out, data=answers, defaults=True, quiet=True, overwrite=True)
     for page in out.rglob("*.md"):
         page.write_text(without_dead_links(page))
+
+
+def complete_contract(name: str, out: Path) -> None:
+    """Write into the contract what the project's docs/contracts.json says, because that file stays behind."""
+    file = out / "services" / name / name / "events.py"
+    contract = import_module(f"{name}.events").CONTRACT
+    file.write_text(contract_source.standalone(file.read_text(encoding="utf-8"), contract), encoding="utf-8")
+    for step in (("check", "--fix-only", "--select=I"), ("format",)):
+        subprocess.run([sys.executable, "-m", "ruff", *step, "--quiet", file], cwd=CHECKOUT, check=True)  # noqa: S603  no shell
 
 
 def include_tools(compose: Path) -> None:

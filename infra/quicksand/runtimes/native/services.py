@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from quicksand.base import workspace
+from quicksand.base import text, workspace
 from quicksand.base.checkout import CHASSIS, CHECKOUT, PYTHON
 from quicksand.base.ports import HOST, split_instance
 from quicksand.base.services import SERVICES, Address
@@ -13,7 +13,7 @@ from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program
 from quicksand.stack import JOB_SECONDS, probes
-lazy from chassis.contracts.snapshot import ACCEPT
+lazy from chassis.contracts.snapshot import ACCEPT, FILE, Snapshot
 
 
 def programs(layout: Layout, plan: Plan) -> list[Program]:
@@ -72,6 +72,13 @@ def _code(*packages: str) -> tuple[Path, ...]:
     return (CHASSIS / "chassis", *libraries, *(SERVICES[packages[0]].code if packages[0] in SERVICES else code))
 
 
+def _wiring(service: str) -> str:
+    """Return a value that restarts the service when an event of it gains its first subscriber, or loses its last."""
+    file = CHECKOUT / FILE
+    snapshot = Snapshot.parse(text.read(file)) if file.is_file() else None
+    return snapshot.wiring(service) if snapshot else ""
+
+
 def _service(layout: Layout, plan: Plan, component: str) -> Program:
     service, _ = split_instance(component)
     internal = plan.ports.internal(component)
@@ -82,7 +89,7 @@ def _service(layout: Layout, plan: Plan, component: str) -> Program:
         ready=lambda: probes.http_ok(internal, "/readyz"),
         waiting=lambda: probes.fetch_waiting(internal),
         ports={component: plan.ports[component], f"{component} (internal)": internal},
-        environment=environment(layout, plan, component),
+        environment={**environment(layout, plan, component), "QUICKSAND_WIRING": _wiring(service)},
         files=_code(service),
         stop_seconds=30,
     )

@@ -53,6 +53,10 @@ class Rule(Enum):
         "{reader} gets nothing once {writer} emits only the newer version",
         "let {reader} consume both versions",
     )
+    UNSUBSCRIBED = (
+        "its last subscriber, {reader}, is gone",
+        "let another service consume it, or accept that nothing reacts to it",
+    )
     DELAYED = ("the previous version of {reader} retries it until the new version runs it", "")
     RENAMED_WRITER = ("{reader} now accepts it only from {writer}", "")
     UNWRITTEN = ("{reader} always uses a default", "")
@@ -101,7 +105,7 @@ class Finding:
 
 def findings(old: Snapshot, new: Snapshot) -> list[Finding]:
     """Return the problems within the `new` snapshot, and the problems of changing from `old` to `new`."""
-    found = {*_superseded(new), *_narrowed(old, new)}
+    found = {*_superseded(new), *_unsubscribed(old, new), *_narrowed(old, new)}
     for name, payload in new.with_history([old]).payloads.items():
         for reader in payload.readers:
             for rule, problem, harmless in _problems(old.payloads.get(name), payload, reader):
@@ -166,6 +170,14 @@ def _superseded(snapshot: Snapshot) -> Iterator[Finding]:
         for reader in payload.readers.keys() - events[successor].readers.keys():
             problem = f"it does not consume {successor}"
             yield Finding(name, payload.kind, payload.writer, reader, Rule.SUPERSEDED, problem)
+
+
+def _unsubscribed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:
+    """Yield a finding for each event whose last subscribers are removed services. `removals` covers the others."""
+    for name in old.payloads.keys() & new.payloads.keys():
+        payload, problem = new.payloads[name], "the broker would discard the event"
+        for reader in () if payload.readers else old.payloads[name].readers.keys() - new.services:
+            yield Finding(name, payload.kind, payload.writer, reader, Rule.UNSUBSCRIBED, problem)
 
 
 def _narrowed(old: Snapshot, new: Snapshot) -> Iterator[Finding]:

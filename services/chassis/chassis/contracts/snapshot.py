@@ -1,9 +1,11 @@
 """The contracts (payload schemas) of one version of a project, with the schemas that earlier versions wrote."""
 
 import json
+import sys
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from hashlib import sha256
+from pathlib import Path
 from typing import Any, Self
 
 Raw = Mapping[str, Any]  # a JSON schema
@@ -58,6 +60,19 @@ class Snapshot:
         except ValueError, LookupError, TypeError, AttributeError:
             return None
 
+    @classmethod
+    def of_project(cls, service: str) -> Self | None:
+        """Read `FILE` from the checkout or the image that has this imported service. Exits if the file is damaged.
+
+        Returns `None` if the service belongs to no project, as after its export.
+        """
+        folders = (each for path in getattr(sys.modules.get(service), "__path__", ()) for each in Path(path).parents)
+        if (file := next((each / FILE for each in folders if (each / FILE).is_file()), None)) is None:
+            return None
+        if (snapshot := cls.parse(file.read_text(encoding="utf-8-sig", errors="replace"))) is None:
+            raise SystemExit(f"{FILE} is not as quicksand generate wrote it: restore it from git")
+        return snapshot if service in snapshot.services else None
+
     @property
     def subscriptions(self) -> set[tuple[str, str]]:
         """All (consumer, event type) pairs."""
@@ -72,6 +87,12 @@ class Snapshot:
             if each.writer == service:
                 found[name] = [each.readers.get(service), each.writes, self.intake.get(name)]
         return found
+
+    def wiring(self, service: str) -> str:
+        """Hash what the service reads here at its start: who publishes to it, and what has subscribers."""
+        consumed = {name: each.writer for name, each in self.payloads.items() if service in each.readers}
+        published = {name: bool(each.readers) for name, each in self.payloads.items() if each.writer == service}
+        return sha256(_json([consumed, published]).encode()).hexdigest()
 
     def digest(self, service: str) -> str:
         """Return a hash that changes whenever one of the service's own schemas does."""

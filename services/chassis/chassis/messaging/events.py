@@ -16,6 +16,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field, ValidationError, create_model, field_validator
 
+from chassis.contracts.snapshot import Payload, Snapshot
 from chassis.data import Cause
 from chassis.data.aggregate import Aggregate
 from chassis.messaging.payloads import MODEL, parse, read_keys
@@ -136,11 +137,13 @@ def published_by(service: str, event: type[Event]) -> type[Event]:
 class Contract:
     """The events that a service publishes and consumes. Queues, permissions and AsyncAPI are generated from it.
 
-    `publishes` lists the events that `service` publishes in its RabbitMQ `vhost`. Events that no service consumes must
-    also be in `without_subscribers`. `consumes` lists the events that the service handles, keyed by vhost. `owners`
-    names the only service that may publish in each foreign vhost. Raises `ValueError` if an owner is missing.
+    `publishes` lists the events that `service` publishes in its RabbitMQ `vhost`. `consumes` lists the events that it
+    handles, keyed by vhost. A library's event may have a type such as `"{service}.sent.v1"`. It is published under
+    this service's name.
 
-    A library's event may have a type such as `"{service}.sent.v1"`. It is published under this service's name.
+    Only a service outside a project needs the other two arguments. `owners` names the service that publishes in each
+    foreign vhost. `without_subscribers` lists the events that the broker may discard; any other one waits in the outbox
+    until a queue takes it. In a project, both follow from the contracts that `quicksand generate` has recorded.
 
     ```python
     CONTRACT = Contract(
@@ -148,7 +151,6 @@ class Contract:
         vhost="bookings",
         publishes=(BookingConfirmed,),
         consumes={"slots": (SlotHeld, SlotRefused)},
-        owners={"slots": "slot"},
     )
     ```
     """
@@ -161,9 +163,6 @@ class Contract:
     owners: Mapping[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        """Raise `ValueError` that names the consumed vhosts without a declared owner."""
-        if unknown := sorted(set(self.consumes) - {*self.owners, self.vhost}):
-            raise ValueError(f"{self.service} consumes from vhost {', '.join(unknown)} without naming its owner")
         for name in ("publishes", "without_subscribers"):
             object.__setattr__(self, name, tuple(published_by(self.service, each) for each in getattr(self, name)))
 
@@ -172,8 +171,30 @@ class Contract:
         """The vhost of each consumed event type."""
         return {event.type: vhost for vhost, events in self.consumes.items() for event in events}
 
+    @cached_property
+    def _recorded(self) -> Mapping[str, Payload]:
+        """The project's events by type. They are read late, because `generate` imports this contract to record them."""
+        return (Snapshot.of_project(self.service) or Snapshot()).payloads
+
+    @cached_property
+    def _owners(self) -> Mapping[str, str]:
+        recorded = {home: self._recorded[type_].writer for type_, home in self.homes.items() if type_ in self._recorded}
+        return {**recorded, **self.owners, self.vhost: self.service}
+
     def owner(self, vhost: str) -> str:
-        return self.service if vhost == self.vhost else self.owners[vhost]
+        """Return the only service that may publish in this vhost. Raises `LookupError` if that is unknown."""
+        if vhost not in self._owners:
+            raise LookupError(
+                f"{self.service} consumes from vhost {vhost}, whose publisher is unknown: run quicksand generate, or"
+                " outside a project name it in the contract's `owners`"
+            )
+        return self._owners[vhost]
+
+    def may_discard(self, type_: str) -> bool:
+        """Whether the broker may discard this published event type, because no service subscribes to it."""
+        if type_ in self._recorded:
+            return not self._recorded[type_].readers
+        return any(event.type == type_ for event in self.without_subscribers)
 
     def queue(self, partition: int) -> str:
         """The name of this service's queue for a partition. The name is the same in every vhost."""

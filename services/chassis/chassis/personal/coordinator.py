@@ -88,10 +88,10 @@ class ErasureCoordinator(Looping):
         # An erasure that the restored database knows continues from its restored state.
         self._carried = CarriedOver(StoredErasure, self._begin, replace=False)
         self.participants: list[str] = []
-        for vhost, events in contract.consumes.items():
+        for events in contract.consumes.values():
             for event in (each for each in events if issubclass(each, ErasureReported)):
-                self.participants.append(contract.owner(vhost))
-                consumer.on(event)(partial(self._collect, contract.owner(vhost)))
+                self.participants.append(participant := event.type.partition(".")[0])
+                consumer.on(event)(partial(self._collect, participant))
         if self.participants and ErasureRequested not in contract.publishes:
             raise ValueError(f"{self._service} coordinates erasures: add ErasureRequested to CONTRACT.publishes")
 

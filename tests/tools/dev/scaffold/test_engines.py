@@ -33,8 +33,7 @@ from plans.events import CONTRACT
 assert CONTRACT.publishes == (ErasureRequested,)
 for name, engine in (("billing", billing.handlers.payments), ("mail", mail.handlers.emails)):
     assert engine.erasures and engine.consumer.contract.homes[ErasureRequested.type] == sys.argv[1]
-    assert engine.consumer.contract.owner(sys.argv[1]) == "plans"
-    assert CONTRACT.owner(CONTRACT.homes[f"{name}.erasure_reported.v1"]) == name
+    assert CONTRACT.homes[f"{name}.erasure_reported.v1"] == name
 """
 
 

@@ -55,7 +55,7 @@ class Sender:
     def __init__(self, contract: Contract, publisher: Publisher) -> None:
         self._contract = contract
         self._publisher = publisher
-        self._lenient = {event.type for event in contract.without_subscribers}
+        self._lenient = {event.type for event in contract.publishes if contract.may_discard(event.type)}
         self._broken = 0  # the number of consecutive passes that ended with an error
         self._suspects: dict[int, float] = {}  # maps a partition to the time at which it last failed alone in a turn
 

@@ -60,6 +60,4 @@ CONTRACT = Contract(
     vhost="bookings",
     publishes=(BookingRequested, BookingConfirmed, BookingRejected, BookingCancelled, BookingExpired),
     consumes={"slots": (SlotHeld, SlotRefused)},
-    without_subscribers=(BookingConfirmed, BookingRejected),
-    owners={"slots": "slot"},
 )

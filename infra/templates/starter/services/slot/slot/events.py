@@ -43,6 +43,4 @@ CONTRACT = Contract(
     vhost="slots",
     publishes=(SlotHeld, SlotRefused, SlotReleased),
     consumes={"bookings": (BookingRequested, BookingCancelled, BookingExpired)},
-    without_subscribers=(SlotReleased,),
-    owners={"bookings": "booking"},
 )
