@@ -22,7 +22,7 @@ from chassis.http import (
     idempotent,
     provided,
 )
-from chassis.messaging import Partitions, emit
+from chassis.messaging import emit
 from chassis.personal import erasure_router
 from chassis.values import plain
 from order.events import CancelRequested, OrderCancelled, OrderPlaced
@@ -55,7 +55,6 @@ async def place_order(
     *,
     changes: CurrentChanges,
     settings: Annotated[Settings, provided(Settings)],
-    partitions: Annotated[Partitions, provided(Partitions)],
     response: Response,
 ) -> OrderAccepted:
     """Accept an order. Payment, confirmation and email follow asynchronously."""
@@ -66,7 +65,6 @@ async def place_order(
         customer=customer,
         email=body.email,
         ttl_seconds=settings.order_ttl_seconds,
-        partition=partitions.choose(id_, customer),
         expected=(body.expected.total_cents, body.expected.currency) if body.expected else None,
         max_unpaid_units=settings.max_unpaid_units,
     )

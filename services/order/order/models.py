@@ -92,6 +92,10 @@ class Order(StateMachine):
     action_required_at: Mapped[datetime | None]
     cancelled_by: Mapped[str | None]  # the member of staff who cancelled the order, if any
 
+    @property
+    def partition_key(self) -> str:
+        return self.customer
+
     @classmethod
     async def place(
         cls,
@@ -102,7 +106,6 @@ class Order(StateMachine):
         customer: str,
         email: str,
         ttl_seconds: float,
-        partition: int,
         expected: tuple[int, str] | None = None,
         max_unpaid_units: int = 0,
     ) -> Order:
@@ -128,7 +131,6 @@ class Order(StateMachine):
             raise PriceChangedError(total_cents, currency)
         order = cls(
             id=id_,
-            partition=partition,
             customer=customer,
             email=email,
             status="pending",

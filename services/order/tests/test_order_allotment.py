@@ -46,7 +46,7 @@ async def shortages_of_orders(database: Database, *wishes: dict[str, int]) -> li
 
 
 async def place(changes: Changes, wanted: dict[str, int]) -> None:
-    await Order.place(changes, uuid7(), wanted, customer="c", email="c@shop.example", ttl_seconds=60, partition=0)
+    await Order.place(changes, uuid7(), wanted, customer="c", email="c@shop.example", ttl_seconds=60)
 
 
 async def checked_stock(database: Database) -> dict[str, tuple[int, int]]:

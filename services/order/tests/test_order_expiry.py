@@ -36,9 +36,7 @@ async def test_sweeper_expires_orders_behind_a_full_batch_of_failing_ones(
     async with database.transaction("test") as transaction:
         transaction.now = datetime.now(UTC)
         for sku in ("damaged", "damaged", "whole", "whole"):
-            await Order.place(
-                transaction, uuid7(), {sku: 1}, customer="c", email="c@shop.example", ttl_seconds=-1, partition=0
-            )
+            await Order.place(transaction, uuid7(), {sku: 1}, customer="c", email="c@shop.example", ttl_seconds=-1)
 
     async with database.transaction("test") as transaction:
         for statement in obstacle.split("; "):
@@ -62,7 +60,7 @@ async def test_sweeper_skips_an_order_whose_expiry_was_just_extended(
         await transaction.execute(text("INSERT INTO stock VALUES ('late', 3, 3, 0, 0)"))
     async with database.transaction("test") as transaction:
         transaction.now = datetime.now(UTC)
-        await Order.place(transaction, id_, {"late": 1}, customer="c", email="c@a.example", ttl_seconds=-1, partition=0)
+        await Order.place(transaction, id_, {"late": 1}, customer="c", email="c@a.example", ttl_seconds=-1)
 
     async def fetch_then_ask_the_customer(*arguments):
         found = await fetch(*arguments)

@@ -33,7 +33,7 @@ async def execute(database: Database, *statements: str) -> None:
 
 
 async def place(changes: Changes, customer: str, wanted: dict[str, int], limit: int = LIMIT) -> None:
-    options = {"email": "c@shop.example", "ttl_seconds": 60, "partition": 0, "max_unpaid_units": limit}
+    options = {"email": "c@shop.example", "ttl_seconds": 60, "max_unpaid_units": limit}
     await Order.place(changes, uuid7(), wanted, customer=customer, **options)
 
 

@@ -35,9 +35,9 @@ Base.type_annotation_map = registries.DEFAULT.type_annotation_map
 class Aggregate(Base):
     """The base of a model whose rows emit events, request effects or have timers.
 
-    `partition` selects the queue of the row's events, and never changes: see `Partitions.choose`. `version` counts the
-    events that the row has emitted. A row that was read without a lock is written with optimistic locking: after a
-    concurrent change, its handler or route is retried.
+    `partition` selects the queue of the row's events, and never changes. A new row gets it by itself: see
+    docs/concepts/partitions.md. `version` counts the events that the row has emitted. A row that was read without a
+    lock is written with optimistic locking: after a concurrent change, its handler or route is retried.
     """
 
     __abstract__ = True
@@ -48,8 +48,13 @@ class Aggregate(Base):
 
     @property
     def subject(self) -> UUID:
-        """The id by which the row's events and effects are ordered. A child row overrides it with its parent's id."""
+        """The id by which the row's events and effects are ordered. See docs/how-to/child-rows.md."""
         return self.id
+
+    @property
+    def partition_key(self) -> str | None:
+        """What the strategies `content` and `range` group rows by, such as an account. They reject a row without it."""
+        return None
 
 
 @event.listens_for(Aggregate, "after_mapper_constructed", propagate=True)

@@ -22,6 +22,7 @@ from uuid import UUID
 from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncSession
 
+from chassis.data import partitions
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.cluster import Clock
 from chassis.data.errors import ClosedError
@@ -33,14 +34,15 @@ from chassis.data.writes import Write
 class Cause:
     """The origin of a transaction. All events and effects of the transaction inherit its `correlation_id`.
 
-    `event_id` is the id of the causing event, or `None` for a request or a timer. `partition` is that event's
-    partition, and `time` is when it happened, if that is known.
+    `event_id` is the id of the causing event, or `None` for a request or a timer. `time` is when it happened, if
+    that is known. `subject` and `partition` are those of the causing event, timer or effect.
     """
 
     correlation_id: UUID
     event_id: UUID | None = None
     partition: int = 0
     time: datetime | None = field(default=None, compare=False)
+    subject: UUID | None = field(default=None, compare=False)
 
     @classmethod
     def new(cls, correlation_id: UUID | None = None) -> Cause:
@@ -137,15 +139,37 @@ class Changes(ABC):
     ) -> AggregateT:
         """Return the locked row or, if it does not exist, an unsaved draft with these `fields`.
 
-        The draft has the partition of the causing event. The draft is saved only by `create`, or by its first
-        transition in `StateMachine.apply`.
+        The draft is saved only by `create`, or by its first transition in `StateMachine.apply`.
         """
-        row = await self.locked(model, id_)
-        return model(id=id_, partition=self.cause.partition, **fields) if row is None else row
+        if (row := await self.locked(model, id_)) is None:
+            row = model(id=id_, **fields)
+            if parent := partitions.parent_of(row):  # read it, because a parent must not be locked after its child
+                for stored in (await self.find(parent, [row.subject])).values():
+                    row.partition = fields.get("partition", stored.partition)
+        return row
 
     @abstractmethod
     def create[AggregateT: Aggregate](self, row: AggregateT) -> AggregateT:
-        """Add a new aggregate, as SQLAlchemy's `session.add` does, and return it."""
+        """Add a new aggregate, as SQLAlchemy's `session.add` does, and return it. It gets a partition if it has none.
+
+        Raises `LookupError` for a child whose parent this handler has neither locked, loaded nor created.
+        """
+
+    def place(self, row: Aggregate) -> int:
+        """Return the row's partition. A new row without one gets the default now."""
+        partition: int | None = row.partition
+        if partition is None:
+            partition = row.partition = partitions.default_for(row, self)
+        return partition
+
+    def _place_early(self, row: Aggregate) -> None:
+        """Place a row that is being created, unless only the flush of a relationship or a default sets its subject."""
+        if isinstance(row, Aggregate) and vars(row).get("partition") is None and row.subject is not None:
+            self.place(row)
+
+    @abstractmethod
+    def partition_of(self, id_: UUID, asking: Aggregate) -> int | None:
+        """Return the partition of the handler's aggregate with this id, if there is one besides `asking`."""
 
     @abstractmethod
     def has(self, row: Aggregate) -> bool:

@@ -143,10 +143,14 @@ class Member(Changes):
 
     def create[AggregateT: Aggregate](self, row: AggregateT) -> AggregateT:
         self._require_open()
+        self._place_early(row)
         if not (self._buffer.accepts(row) or self._buffer.has(row)):
             raise self.rerun_alone()
         self._buffer.add(row)
         return row
+
+    def partition_of(self, id_: UUID, asking: Aggregate) -> int | None:
+        return self._buffer.partition_of(id_, self._buffer.used)
 
     def has(self, row: Aggregate) -> bool:
         return self._buffer.has(row)

@@ -133,8 +133,14 @@ class Transaction(Changes):
     def create[AggregateT: Aggregate](self, row: AggregateT) -> AggregateT:
         """Add a new aggregate, as `session.add` does."""
         self._require_open()
+        self._place_early(row)
         self.rows.create(row)
         return row
+
+    def partition_of(self, id_: UUID, asking: Aggregate) -> int | None:
+        if self._is_batch and not self.rows.is_shared:  # a deferred hook has the cause of the batch's last handler
+            raise NeedsOwnTransactionError
+        return self.rows.partition_of(id_, asking)
 
     def has(self, row: Aggregate) -> bool:
         """Whether the row belongs to this transaction: it was loaded, locked or created."""

@@ -80,7 +80,7 @@ class Attempt:
     @property
     def cause(self) -> Cause:
         """The `Cause` for the transaction that writes the result: the same as that of the requesting transaction."""
-        return Cause(self.correlation_id, self.causation_id, self.partition, self.caused_at)
+        return Cause(self.correlation_id, self.causation_id, self.partition, self.caused_at, self.subject)
 
     @property
     def log_fields(self) -> dict[str, object]:

@@ -115,6 +115,7 @@ def request(
     ```
     """
     payload, lineage, requests = dump(effect), session.state(Lineage), session.state(Requests).all
+    partition = session.place(aggregate)
 
     def undo() -> None:
         requests.pop()
@@ -126,7 +127,7 @@ def request(
         subject=aggregate.subject,
         aggregate_id=aggregate.id,
         payload=payload,
-        partition=aggregate.partition,
+        partition=partition,
         correlation_id=session.cause.correlation_id,
         causation_id=session.cause.event_id,
         traceparent=tracing.current(),

@@ -103,7 +103,7 @@ class Envelope(BaseModel):
 
     @property
     def cause(self) -> Cause:
-        return Cause(self.correlationid, self.id, self.partition, self.time)
+        return Cause(self.correlationid, self.id, self.partition, self.time, self.subject)
 
     @property
     def routing_key(self) -> str:

@@ -23,6 +23,7 @@ from pydantic import BaseModel
 
 from chassis.data import Database
 from chassis.data.database import unavailable
+from chassis.data.partitions import Partitioner
 from chassis.data.reading import Reads
 from chassis.data.systemic import systemic
 from chassis.messaging import Contract, Partitions
@@ -125,7 +126,8 @@ class Service:
         shared.put(settings, BaseProcessSettings)
         for each in (settings.database, settings.broker, settings.token):
             shared.put(each)
-        shared.put(Partitions(PARTITIONS, strategy_of(settings.partitioning)))
+        shared.put(partitions := Partitions(PARTITIONS, strategy_of(settings.partitioning)))
+        database.shared[Partitioner] = partitions
         for one in (contract, database, Reads(database), health, Maintenance(settings.event_retention_days)):
             shared.put(one)
         return shared

@@ -225,7 +225,7 @@ class Firing:
             return False
         kind, handler = self._handlers[stored.kind]
         require_all(stored.new_fields, f"timer.{stored.kind}", kind, stored.payload)
-        transaction.cause = Cause(stored.correlation_id, partition=row.partition)
+        transaction.cause = Cause(stored.correlation_id, partition=row.partition, subject=row.subject)
         # An instance of version 1 stores no id.
         id_ = stored.id or hashed_uuid7(stored.due_at, *map(str, (stored.due_at, row.id, stored.kind, model.__name__)))
         transaction.state(Lineage).begin(id_, row.id, waited_until=stored.due_at.timestamp())

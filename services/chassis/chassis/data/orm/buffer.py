@@ -1,6 +1,6 @@
 """The rows that a batch has locked or created without a session, until one statement writes them."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Container, Iterable
 from typing import Any
 from uuid import UUID
 
@@ -54,8 +54,8 @@ class Buffer:
         return row
 
     def accepts(self, row: Aggregate) -> bool:
-        """Whether `add` can take this row. A duplicate id is left to the session, which reports it."""
-        is_new = instance_state(row).transient and isinstance(row.id, UUID)
+        """Whether `add` can take this row. The session reports a duplicate id, and sets a missing partition."""
+        is_new = instance_state(row).transient and isinstance(row.id, UUID) and vars(row).get("partition") is not None
         return is_new and plain.is_plain(type(row)) and self.objects.get((type(row), row.id)) is None
 
     def add(self, row: Aggregate) -> None:
@@ -65,6 +65,13 @@ class Buffer:
 
     def has(self, row: Aggregate) -> bool:
         return self.objects.get((type(row), vars(row).get("id"))) is row
+
+    def partition_of(self, id_: UUID, own: Container[Key]) -> int | None:
+        """Return the partition of the row with this id, if `own`, the keys of the current handler's rows, has one."""
+        for model in self._models:
+            if (model, id_) in own and (row := self.objects[model, id_]) is not None:
+                return row.partition
+        return None
 
     def pending(self, keys: Iterable[Key]) -> dict[Key, Aggregate]:
         """Return the rows with these keys that are new or changed."""

@@ -73,7 +73,8 @@ def is_loadable(model: Model) -> bool:
 def is_plain(model: Model) -> bool:
     """Whether the model's rows can be loaded and written without a session, given plain values."""
     on = model.__mapper__.dispatch
-    listened = on.before_insert or on.after_insert or on.before_update or on.after_update
+    # The session's own listener of `before_insert` is always present.
+    listened = len(on.before_insert) > 1 or on.after_insert or on.before_update or on.after_update
     if listened or not is_loadable(model):
         return _not_plain(model, "it has a listener, a relationship, inheritance, or a renamed or deferred column")
     return bool(columns_of(model))

@@ -54,6 +54,7 @@ class Owner(Protocol):
 
     async def commit(self) -> None: ...
     async def rollback(self) -> None: ...
+    def place(self, row: Aggregate) -> int: ...
 
     def savepoint(self) -> Callable[[], None]:
         """Called when a savepoint begins. Returns the function to call if the savepoint is rolled back."""
@@ -98,6 +99,8 @@ class TrackingSession(Session):
         # Whether to call the `after_begin` listeners, which may set a tenant, at the next use.
         self.begins_again = False
         self._created: dict[Mapper[Any], None] = {}  # the models of the new rows that were adopted since the last flush
+        self._added: dict[Any, Aggregate | int | None] = {}  # new aggregates by id; once written, their partitions
+        self._aggregates: dict[Mapper[Any], None] = {}  # the models of all aggregates that were loaded or adopted
         self._held = held  # the identity keys of locked rows, oldest first
         self._watched: dict[State, Snapshot] = {}
         self._mutable: dict[State, Snapshot] = {}  # the watched rows that have a mutable value
@@ -145,8 +148,22 @@ class TrackingSession(Session):
         """Add a row that was locked or created outside of the session."""
         if (state := instance_state(snapshot.row)).transient:
             self._created[state.mapper] = None
+        self._note_model(state)
         self.add(snapshot.row)
         self.watch(snapshot)
+
+    def _note_model(self, state: State) -> None:
+        if issubclass(state.class_, Aggregate):
+            self._aggregates[state.mapper] = None
+
+    def partition_of(self, id_: Any, asking: Aggregate) -> int | None:
+        """Return the partition of the session's aggregate with this id, if there is one besides `asking`."""
+        for mapper in self._aggregates:
+            if isinstance(row := self.identity_map.get(mapper.identity_key_from_primary_key((id_,))), Aggregate):
+                return row.partition
+        if isinstance(added := self._added.get(id_), Aggregate):
+            return None if added is asking else self.owner.place(added)
+        return added
 
     def watch(self, snapshot: Snapshot) -> None:
         """Track in-place changes of this row, so that a flush writes them. The session then keeps the row alive."""
@@ -192,6 +209,7 @@ class TrackingSession(Session):
 
     def loaded(self, state: State, context: QueryContext | None, names: Iterable[str] | None) -> None:
         """Note that these attributes, or all, were read from the database."""
+        self._note_model(state)
         lock = lock_clause(context and context.query)
         if state in self._watched:
             self._watched[state].renew(names)
@@ -267,7 +285,13 @@ class TrackingSession(Session):
             locked = read_rows(self.connection(), mapper, keys, lock=True) if keys else ()
             self._held.update((identity(key), None) for key, _ in locked)
 
+    def transient_to_pending(self, row: object) -> None:
+        if isinstance(row, Aggregate) and row.id is not None:
+            self._added.setdefault(row.id, row)
+
     def pending_to_persistent(self, row: object) -> None:
+        if isinstance(row, Aggregate):
+            self._added[row.id] = vars(row).get("partition")
         self.hold(state := instance_state(row))
         if state not in self._watched and _containers(state.mapper):
             self.watch(Snapshot(row))
@@ -345,6 +369,13 @@ def _loaded(state: State, context: object, names: Iterable[str] | None = None) -
         session.loaded(state, context if isinstance(context, QueryContext) else None, names)
 
 
+@event.listens_for(Mapper, "before_insert", raw=True)
+def _inserting(_: object, __: object, state: State) -> None:
+    """Give a partition to a row from `session.add` or a relationship. Its foreign keys are set only now."""
+    if isinstance(session := state.session, TrackingSession) and isinstance(row := state.obj(), Aggregate):
+        session.owner.place(row)
+
+
 @event.listens_for(Mapper, "before_delete", raw=True)
 def _deleting(_: object, __: object, state: State) -> None:
     if isinstance(session := state.session, TrackingSession):
@@ -353,7 +384,7 @@ def _deleting(_: object, __: object, state: State) -> None:
 
 LISTENERS = """
     before_flush pending_to_persistent detached_to_persistent persistent_to_detached after_transaction_create
-    after_soft_rollback
+    after_soft_rollback transient_to_pending
 """
 for _name in LISTENERS.split():
     event.listen(TrackingSession, _name, getattr(TrackingSession, _name))

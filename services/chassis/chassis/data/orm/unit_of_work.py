@@ -165,6 +165,11 @@ class UnitOfWork:
         else:
             self.session(lasting=not self._buffers(type(row))).sync_session.adopt(Snapshot(row))
 
+    def partition_of(self, id_: UUID, asking: Aggregate) -> int | None:
+        if self.in_session:
+            return self.session().sync_session.partition_of(id_, asking)
+        return self._buffer.partition_of(id_, self._handler_rows)
+
     def has(self, row: Aggregate) -> bool:
         """Whether this transaction writes the row, or has deleted it."""
         if not self.in_session:

@@ -15,6 +15,7 @@ from zlib import crc32
 from sqlalchemy import TextClause, text
 
 from chassis.data import Database
+from chassis.data.partitions import Partitioner
 from chassis.runtime import Loop, Looping, Shared
 
 CHARACTERS = "0123456789abcdefghijklmnopqrstuvwxyz"
@@ -26,11 +27,18 @@ ACTIVE = text("SELECT count(*) FROM partitions WHERE active")
 
 @dataclass(frozen=True)
 class New:
-    """A new subject. `key` is what subjects are grouped by. `depths` counts unfinished subjects per partition."""
+    """A new subject. `depths` counts the unfinished subjects per partition."""
 
     id: UUID
-    key: str
+    given_key: str | None
     depths: Sequence[int]
+
+    @property
+    def key(self) -> str:
+        """What subjects are grouped by. Raises `ValueError` if the row has no key."""
+        if self.given_key is None:
+            raise ValueError("QS_PARTITIONING groups rows by a key: give the row's model a property `partition_key`")
+        return str(self.given_key)
 
 
 Strategy = Callable[[New], int]
@@ -90,10 +98,10 @@ def strategy_of(name: str) -> Strategy:
     return found
 
 
-class Partitions:
-    """Assigns new subjects to partitions. An endpoint gets this object with `provided(Partitions)`.
+class Partitions(Partitioner):
+    """Assigns new subjects to partitions. `Changes.create` asks it, so only a row that SQL inserts needs this object.
 
-    See docs/concepts/partitions.md.
+    An endpoint gets it with `provided(Partitions)`. See docs/concepts/partitions.md.
     """
 
     def __init__(self, count: int, strategy: Strategy = by_hash) -> None:
@@ -109,7 +117,7 @@ class Partitions:
     def count(self, count: int) -> None:
         self.depths[:] = [*self.depths[:count], *[0] * (count - len(self.depths))]
 
-    def choose(self, subject: UUID, key: str) -> int:
+    def choose(self, subject: UUID, key: str | None) -> int:
         """Return the partition for a new row, by the strategy in `QS_PARTITIONING`.
 
         `subject` is the row's id. The strategies `content` and `range` group rows by `key`, such as an account.

@@ -157,7 +157,7 @@ def append(
     An event that reports no change repeats the aggregate's latest `sequence`. A gap would put the events of a subject's
     other aggregates out of order, because each counts from 1.
     """
-    emissions, lineage = changes.state(Emissions), changes.state(Lineage)
+    emissions, lineage, partition = changes.state(Emissions), changes.state(Lineage), changes.place(aggregate)
     versions = emissions.versions.setdefault(instance_state(aggregate), [])
     # A reload may have reset the row's version, so the versions that this transaction has emitted count, too.
     version = max(aggregate.version or 0, versions[-1] if versions else 0)
@@ -185,7 +185,7 @@ def append(
     emissions.all.append(
         Emission(
             id=id_ or lineage.next(f"event {type_}", aggregate),
-            shard=aggregate.partition,
+            shard=partition,
             type=type_,
             subject=subject,
             sequence=max(version, 1),

@@ -2,7 +2,6 @@
 
 from datetime import datetime, timedelta
 from decimal import Decimal
-from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Response
@@ -19,9 +18,8 @@ from chassis.http import (
     ProblemError,
     ServiceRoute,
     idempotent,
-    provided,
 )
-from chassis.messaging import Partitions, emit
+from chassis.messaging import emit
 from chassis.timers import cancel, schedule
 
 router = APIRouter(prefix="/bookings", route_class=ServiceRoute)
@@ -53,14 +51,12 @@ async def request_booking(
     customer: CallerId,
     id_: CommandId,
     changes: CurrentChanges,
-    partitions: Annotated[Partitions, provided(Partitions)],
     response: Response,
 ) -> BookingOut:
     """Request a slot, or a part of it. The booking is pending until the slot service responds."""
     booking = Booking(
         id=id_, status="pending", customer=customer, slot=body.slot, hours=body.hours, created_at=changes.now
     )
-    booking.partition = partitions.choose(id_, customer)
     changes.create(booking)
     emit(changes, booking, BookingRequested.of(booking))
     schedule(changes, booking, TimedOut(), after=timedelta(seconds=body.timeout_seconds))

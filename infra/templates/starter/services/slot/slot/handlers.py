@@ -26,7 +26,7 @@ async def hold_slot(event: BookingRequested, transaction: Transaction) -> None:
     session = transaction.session
     await session.execute(insert(Slot).values(name=event.slot).on_conflict_do_nothing())  # a lock needs a row
     slot = await session.get_one(Slot, event.slot, with_for_update=True)
-    hold = Hold(id=event.subject, partition=transaction.cause.partition, slot=slot.name, hours=event.hours)
+    hold = Hold(id=event.subject, slot=slot.name, hours=event.hours)
     slot.holds.add(hold)
     if hold.hours <= slot.free_hours:
         slot.free_hours -= hold.hours
