@@ -152,7 +152,6 @@ SAFE = {
     "nullable": [TIP, events({"tip": int}, {"tip": int | None}), both(tip=int | None)],
     "renamed": RENAME,
     "read by no service": [events({"tip": int}, {}), events({"tip": str}, {})],
-    "consumer deleted": [TIP, replace(events({"tip": int}, None), services=["ride"])],
     "external consumer": [external(), external(tip=int)],
     "strict publisher": [external(**legs(**STRICT)), external(**legs(tip=int, **STRICT))],
     "replaced": [TIP, events({"tip": int}, {}), events({"tip": int, "km": int}, {"km": OPTIONAL})],

@@ -165,7 +165,7 @@ class Changes(ABC):
     def _place_early(self, row: Aggregate) -> None:
         """Place a row that is being created, unless only the flush of a relationship or a default sets its subject."""
         if isinstance(row, Aggregate) and vars(row).get("partition") is None and row.subject is not None:
-            self.place(row)
+            row.partition = partitions.default_for(row, self)
 
     @abstractmethod
     def partition_of(self, id_: UUID, asking: Aggregate) -> int | None:
