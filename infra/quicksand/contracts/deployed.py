@@ -52,7 +52,7 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     if old and (breaks := rules.breaks(old, found)):
         messages.reject_unknown(accept, old, code)
         messages.reject(breaks, "deployed" if stored else "committed", COMMAND)
-    readers = rules.readers_of_new_fields(old, code) if old and stack.running else {}
+    readers = _replaced_first(old, code) if old and stack.running else {}
     stack.rollout = Rollout(readers, {service: code.digest(service) for service in SERVICES})
     for warning in messages.warnings(found):
         report(warning)
@@ -72,6 +72,15 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
     record = _snapshot_to_store(latest or old or Snapshot(), code, accept)
     if record != latest and not _store(stack, record) and old:
         report("warning: the deployed contracts cannot be stored in this Postgres: up checks only uncommitted changes")
+
+
+def _replaced_first(old: Snapshot, code: Snapshot) -> dict[str, set[str]]:
+    """Map each publisher to the subscribers that it must follow, so that it stays as it is if they do not start."""
+    readers = rules.readers_of_new_fields(old, code)
+    for publisher, subscriber in rules.first_and_last_subscribers(old, code):
+        if subscriber in SERVICES:
+            readers.setdefault(publisher, set()).add(subscriber)
+    return readers
 
 
 def _snapshot_to_store(old: Snapshot, code: Snapshot, accept: Collection[str]) -> Snapshot:

@@ -9,10 +9,10 @@ from quicksand.base.services import SERVICES
 
 @dataclass(frozen=True)
 class Rollout:
-    """`readers` maps each publisher of a new field to the services that want it. `digests` are `Snapshot.digest`s.
+    """`readers` maps each publisher to the services that want its new fields, or are its first or last subscribers.
 
-    An old reader lets events with such a field wait, once its migration job has run. The order spares them that wait,
-    and keeps the publisher as it is if the reader's new version does not start.
+    `digests` are `Snapshot.digest`s. An old reader lets events with a new field wait, once its migration job has run.
+    The order spares them that wait, and keeps the publisher as it is if the reader's new version does not start.
     """
 
     readers: Mapping[str, Collection[str]] = field(default_factory=dict)

@@ -38,13 +38,18 @@ def test_the_publisher_follows_its_subscribers(project):
     project.edit("slot/slot/events.py", "(BookingRequested,", "(BookingRequested, BookingConfirmed,")
     project.edit("slot/slot/handlers.py", "    CONTRACT,", "    CONTRACT,\n    BookingConfirmed,")
     project.edit("slot/slot/handlers.py", "@consumer.on(", HANDLER)
-    project.deploy()
+    project.run("generate")
+    project.commit()
+    assert "slot is unsubscribed" in project.stopped("up", "--set=slot.QS_TYPO=1")
+    assert (sink.QUEUE, f"p00.{TYPE}") in project.bindings()
+    project.run("up")
 
-    for row in (row for row in broker.get("bindings") if row["routing_key"].endswith(TYPE)):
+    bindings = [row for row in broker.get("bindings") if row["routing_key"].endswith(TYPE)]
+    for row in bindings:
         broker.delete("bindings", row["vhost"], "e", row["source"], "q", row["destination"], row["properties_key"])
     project.request("ann", "POST", "/bookings", {"slot": "a"})
     assert until(returned, TIMEOUT_SECONDS), "a lost binding holds the event back"
-    project.run("up")
+    broker.post("definitions", body={"bindings": bindings})
     assert until(lambda: not project.count("bookings", "outbox WHERE published_at IS NULL"), TIMEOUT_SECONDS)
 
     project.git("revert", "--no-commit", "HEAD")

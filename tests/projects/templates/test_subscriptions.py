@@ -36,9 +36,9 @@ def founder(installed):
     return project(installed, "gyms", TUTORIAL, "--empty")
 
 
-def test_within_the_two_services_it_edits_only_contracts_mappings_and_texts():
+def test_within_the_two_services_it_edits_only_mappings_and_texts():
     edited = re.findall(r"^(?:---|#) services/(?:billing|mail)/\w+/(\S+)", TUTORIAL, re.MULTILINE)
-    assert {name.partition("/")[0] for name in edited} == {"events.py", "mapping.py", "mails"}
+    assert {name.partition("/")[0] for name in edited} == {"mapping.py", "mails"}
 
 
 @pytest.mark.parametrize("command", ["ruff check", "ruff format --check", "mypy", "quicksand generate --check"])

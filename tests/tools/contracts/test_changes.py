@@ -418,6 +418,14 @@ def test_up_replaces_the_reader_of_a_new_field_first(up):
         assert up(with_tip, fails=True) == {"ride": {"wallet"}}
 
 
+def test_up_replaces_a_publisher_after_its_first_or_last_subscriber(up, monkeypatch):
+    monkeypatch.setattr(deployed, "SERVICES", ["ride", "wallet"])
+    up(events({}, None))
+    assert up(both()) == {"ride": {"wallet"}}
+    assert up(both()) == {}
+    assert up(events({}, None), TYPE) == {"ride": {"wallet"}}
+
+
 def test_in_a_cycle_the_reader_that_follows_its_publisher_is_told_first():
     chain = Rollout({"notification": {"order"}, "order": {"payment"}})
     assert (chain.services, chain.late) == (["payment", "order", "notification"], [])

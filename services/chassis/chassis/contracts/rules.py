@@ -148,6 +148,15 @@ def readers_of_new_fields(old: Snapshot, new: Snapshot) -> dict[str, set[str]]:
     return found
 
 
+def first_and_last_subscribers(old: Snapshot, new: Snapshot) -> Iterator[tuple[str, str]]:
+    """Yield (publisher, subscriber) if a service of both snapshots becomes an event's first, or was its last."""
+    for name in new.payloads.keys() & old.payloads.keys():
+        before, payload = old.payloads[name].readers, new.payloads[name]
+        if not (before and payload.readers):
+            lasting = {*before, *payload.readers}.intersection(old.services, new.services) - {payload.writer}
+            yield from ((payload.writer, service) for service in lasting)
+
+
 def removals(snapshot: Snapshot) -> set[Finding]:
     """Returns what would break if each service dropped each of its payloads."""
     found = set()
