@@ -67,8 +67,9 @@ def checked(stack: Stack, accept: Collection[str], report: Report, root: Path = 
         yield
         undo.pop_all()
 
-    _remove_sink(stack)
     latest = _load(stack)
+    if (before := latest or old) and before.subscriptions != code.subscriptions:
+        _remove_sink(stack)
     record = _snapshot_to_store(latest or old or Snapshot(), code, accept)
     if record != latest and not _store(stack, record) and old:
         report("warning: the deployed contracts cannot be stored in this Postgres: up checks only uncommitted changes")
@@ -165,7 +166,7 @@ def _bind(stack: Stack, rows: list[Row], report: Report) -> None:
 
 
 def _remove_sink(stack: Stack) -> None:
-    with suppress(StackError, ManagementError):  # the next `up` tries again
+    with suppress(StackError, ManagementError):
         if "rabbitmq-management" in stack.places:
             sink.remove(_broker(stack))
 

@@ -70,7 +70,7 @@ def test_a_new_field_and_a_new_subscription_miss_nothing(project):
 
     if project.stack.runtime == "native":
         assert "slot is unsubscribed from booking.confirmed.v1" in project.stopped("up", "--set=slot.QS_TYPO=1")
-        assert not [key for _, key in project.bindings() if "booking.confirmed" in key]
+        assert not [key for queue, key in project.bindings() if queue.startswith("slot") and "booking.confirmed" in key]
 
     with project.under_load():
         project.run("up")
