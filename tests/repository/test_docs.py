@@ -67,7 +67,7 @@ ELSEWHERE = (
     *("services/shipping", "shipping/", "tests/test_shipping", "test_notification_placed.py", "services/carrier"),
     *("services/library/", "loans/", "services/pager"),
     *("services/billing", "services/mail/", "services/club", "tests/test_subscription.py"),
-    *("services/rental", "tests/test_rental.py"),
+    *("services/rental", "tests/test_rental.py", "services/editor", "tests/test_reviews.py"),
 )
 TUTORIAL = {"shipping"}  # the service that its reader makes
 

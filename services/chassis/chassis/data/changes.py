@@ -17,16 +17,16 @@ from datetime import datetime
 from functools import cached_property, partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Self
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncSession
 
-from chassis.data import partitions
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.cluster import Clock
 from chassis.data.errors import ClosedError
 from chassis.data.ids import uuid7
+from chassis.data.partitions import Partitioner, parent_of
 from chassis.data.writes import Write
 
 
@@ -143,7 +143,7 @@ class Changes(ABC):
         """
         if (row := await self.locked(model, id_)) is None:
             row = model(id=id_, **fields)
-            if parent := partitions.parent_of(row):  # read it, because a parent must not be locked after its child
+            if parent := parent_of(row):  # read it, because a parent must not be locked after its child
                 for stored in (await self.find(parent, [row.subject])).values():
                     row.partition = fields.get("partition", stored.partition)
         return row
@@ -159,13 +159,31 @@ class Changes(ABC):
         """Return the row's partition. A new row without one gets the default now."""
         partition: int | None = row.partition
         if partition is None:
-            partition = row.partition = partitions.default_for(row, self)
+            partition = row.partition = self._default_partition(row)
         return partition
 
     def _place_early(self, row: Aggregate) -> None:
         """Place a row that is being created, unless only the flush of a relationship or a default sets its subject."""
         if isinstance(row, Aggregate) and vars(row).get("partition") is None and row.subject is not None:
-            row.partition = partitions.default_for(row, self)
+            row.partition = self._default_partition(row)
+
+    def _default_partition(self, row: Aggregate) -> int:
+        """Choose a new row's partition. All rows of a subject must have the same, or its events lose their order.
+
+        Only the handler's cause and its own rows count, so the result is the same alone and in a batch.
+        """
+        # A model may have another `subject`, such as a title. And a column's default sets its id only later.
+        cause, subject = self.cause, row.subject if isinstance(row.subject, UUID) else row.id
+        if (stored := self.partition_of(subject, row)) is not None:
+            return stored
+        if subject != row.id and (subject != cause.subject or parent_of(row)):
+            raise LookupError(
+                f"a new {type(row).__name__} must have the partition of its subject {subject}: first get that row with"
+                " `locked` or create it, or pass `partition=`"
+            )
+        if cause.subject or cause.event_id:
+            return cause.partition
+        return self.state(Partitioner).choose(subject if isinstance(subject, UUID) else uuid4(), row.partition_key)
 
     @abstractmethod
     def partition_of(self, id_: UUID, asking: Aggregate) -> int | None:
