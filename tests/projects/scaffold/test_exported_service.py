@@ -65,6 +65,7 @@ def test_everything_that_its_containers_need_is_there(repository: Path) -> None:
     files = {*re.findall(r"(?<!\w)\./([^:\"]+):", text), *re.findall(r"(?:dockerfile|env_file): ([\w./-]+)", text)}
     files |= {f"infra/compose/secrets/{file}" for file in re.findall(r"\$\{SECRETS\}/([\w./-]+)", text)}
     files |= {path for dockerfile in repository.rglob("Dockerfile") for path in copied(dockerfile)}
+    files = {path for path in files if "[" not in path}  # such a pattern copies a file only if it exists
     assert len(files) > 30
     assert [path for path in sorted(files) if not list(repository.glob(path))] == []
 

@@ -9,6 +9,7 @@ from pathlib import Path
 import aiohttp
 import pytest
 
+from chassis.contracts.snapshot import FILE
 from docker_compose.live.conftest import compose, inside, starts
 from faults import capacity
 from faults.load import Load
@@ -29,6 +30,8 @@ MANY = 1_000_000
 def change_order(directory: Path, monkeypatch: pytest.MonkeyPatch, line: str) -> None:
     """From now on the order service is built from a copy of the code, with one more line."""
     shutil.copy(CHECKOUT / ".dockerignore", directory)
+    (directory / FILE).parent.mkdir(exist_ok=True)
+    shutil.copy(CHECKOUT / FILE, directory / FILE)
     shutil.copytree(
         CHECKOUT / "services", directory / "services", ignore=shutil.ignore_patterns("__pycache__", "tests")
     )
