@@ -29,10 +29,10 @@ def received(source):
     return Mail(frozenset(), subject, text, datetime.now(UTC), html)
 
 
-def composed(kind, reason=None):
+def composed(kind, reason=None, **fields):
     kind = CANCELLATIONS.get(reason, kind)
     effect = emails.effect(
-        template=kind, order_id=ORDER, email="a@b.example", amount_cents=2500, currency="EUR", reason=reason
+        template=kind, order_id=ORDER, email="a@b.example", amount_cents=2500, currency="EUR", reason=reason, **fields
     )
     return received(compose(uuid7(), templates=TEMPLATES, **effect.model_dump()).message)
 
@@ -43,6 +43,18 @@ def test_a_mail_is_true_of_its_own_case_and_of_no_other(kind, reason):
     assert [
         case for case in CASES if not any(content_violations(mail, case[0], ORDER, "25.00 EUR", reason=case[1]))
     ] == [(kind, reason)]
+
+
+@pytest.mark.parametrize("reason", ["customer_request", "staff_request", "expired", "provider_unavailable"])
+@pytest.mark.parametrize(
+    ("was_paid", "sentence"),
+    [(True, "refund what you have paid"), (False, "nothing is charged"), (None, "refund anything that you have paid")],
+)
+def test_a_cancellation_says_only_what_the_order_knows_of_its_money(reason, was_paid, sentence):
+    mail = composed("order_cancelled", reason, was_paid=was_paid)
+    assert sentence in mail.text
+    assert sentence in mail.html
+    assert [*content_violations(mail, "order_cancelled", ORDER, "25.00 EUR", reason=reason)] == []
 
 
 @pytest.mark.parametrize("amount", ["125.00 EUR", "-25.00 EUR", "1,025.00 EUR", "25.00 EUR and a fee of 5.00 EUR"])

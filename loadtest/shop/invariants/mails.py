@@ -146,7 +146,8 @@ def _kinds(facts: Facts, order: Order) -> Iterator[str]:
     status = payment.status if payment else None
     failed_later = status in ("refunding", "refund_pending") and order.id in facts.refunds
     is_charged_back = payment and payment.charged_back_cents and order.id not in facts.refunds
-    if (status == "refunded" and not is_charged_back) or failed_later:
+    is_settlement = payment and payment.has_owed and uuid5(order.id, "payment_refunded") not in facts.notifications
+    if ((status == "refunded" and not is_charged_back) or failed_later) and not is_settlement:
         yield "payment_refunded"
 
 

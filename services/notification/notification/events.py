@@ -22,6 +22,7 @@ class OrderCancelled(Event, type="order.cancelled.v1"):
     total_cents: int
     currency: str
     email: str
+    was_paid: bool | None = None
 
 
 class PaymentRefunded(Event, type="payment.refunded.v1"):
@@ -31,6 +32,7 @@ class PaymentRefunded(Event, type="payment.refunded.v1"):
     amount_cents: int
     currency: str
     email: str
+    settles_debt: bool = False
 
 
 class PaymentRefundOwed(Event, type="payment.refund_owed.v1"):

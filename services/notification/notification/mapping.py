@@ -15,7 +15,7 @@ CANCELLATIONS: dict[str | None, str] = {
     "charged_back": "order_charged_back",
 }
 REASONS = ("customer_request", "staff_request", "expired", "provider_unavailable", "payment_declined")
-MONEY = {"amount_cents": 2500, "currency": "EUR", "reason": None}
+MONEY = {"amount_cents": 2500, "currency": "EUR", "reason": None, "was_paid": None}
 
 
 class MoneyMailRequested(MailRequested):
@@ -24,6 +24,7 @@ class MoneyMailRequested(MailRequested):
     amount_cents: int
     currency: str
     reason: str | None = None
+    was_paid: bool | None = None
     # Stored, so that an email which two releases send shows the same amount.
     decimals: int = Field(default_factory=lambda fields: digits(fields["currency"]))
 
@@ -35,12 +36,13 @@ class MoneyMailRequested(MailRequested):
 
 
 def about_order(event: Any) -> MailRequested:
-    reason = getattr(event, "reason", None)
-    return _request(event, event.total_cents, reason=reason, template=CANCELLATIONS.get(reason, ""))
+    reason, was_paid = getattr(event, "reason", None), getattr(event, "was_paid", None)
+    return _request(event, event.total_cents, reason=reason, was_paid=was_paid, template=CANCELLATIONS.get(reason, ""))
 
 
-def about_refund(event: events.PaymentRefunded) -> MailRequested:
-    return _request(event, event.amount_cents)
+def about_refund(event: events.PaymentRefunded) -> MailRequested | None:
+    """A debt's payment has the email `refund_settled`, and may not have gone to the card."""
+    return None if event.settles_debt else _request(event, event.amount_cents)
 
 
 def about_debt(event: events.PaymentRefundOwed | events.PaymentRefundSettled) -> MailRequested:

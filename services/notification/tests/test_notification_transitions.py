@@ -124,6 +124,13 @@ async def test_each_event_type_gets_a_separate_email(transaction: Transaction) -
     assert {request.attempt.subject for request in requests(transaction)} == {order_id}
 
 
+async def test_the_refund_that_settles_a_debt_gets_no_second_email(transaction: Transaction) -> None:
+    await deliver(
+        transaction, consumer, PaymentRefunded.model_validate({"subject": uuid7(), "settles_debt": True, **MONEY})
+    )
+    assert requests(transaction) == []
+
+
 @pytest.mark.parametrize("reason", ["customer_request", "expired", "provider_unavailable", "payment_declined"])
 def test_email_describes_its_event_and_is_the_same_on_a_retry(reason: str) -> None:
     order_id = uuid7()

@@ -38,6 +38,7 @@ class OrderCancelled(Event, type="order.cancelled.v1"):
     total_cents: int
     currency: str
     email: str
+    was_paid: bool | None = None  # whether the order was confirmed before; if not, a charge may still be in flight
 
 
 class PaymentActionRequired(Event, type="payment.action_required.v1"):

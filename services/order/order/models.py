@@ -55,7 +55,8 @@ TRANSITIONS = table(
 # Maps an order's status to the column of `Stock` in which the order's units are counted.
 BUCKETS: dict[str, stock.Bucket] = {"pending": "reserved", "confirmed": "sold", "cancelled": "available"}
 # Maps the payment's reasons that are no decline of the card to the order's.
-DECLINES = {"provider_unavailable": "provider_unavailable", "expired": "expired", "rejected": "payment_rejected"}
+DECLINES = {"provider_unavailable": "provider_unavailable", "rejected": "payment_rejected"}
+DECLINES |= dict.fromkeys(("expired", "not_confirmed"), "expired")
 
 
 class Product(Base):
@@ -91,6 +92,7 @@ class Order(StateMachine):
     action: Mapped[dict[str, str | None] | None] = mapped_column(JSONB(none_as_null=True))
     action_required_at: Mapped[datetime | None]
     cancelled_by: Mapped[str | None]  # the member of staff who cancelled the order, if any
+    was_paid = None  # not stored: `apply` sets it for `OrderCancelled`
 
     @property
     def partition_key(self) -> str:
@@ -155,7 +157,7 @@ class Order(StateMachine):
             self._wait_for_customer(event, changes.now)
             return True
         stock.move(changes, self.items, BUCKETS[before], BUCKETS[self.status])
-        self.reason = _cancellation_reason(event)
+        self.reason, self.was_paid = _cancellation_reason(event), before == "confirmed"
         if isinstance(event, CancelRequested):
             self.cancelled_by = event.staff
         if self.action is not None:

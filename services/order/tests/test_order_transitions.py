@@ -146,6 +146,18 @@ async def test_declined_payment_sets_the_cancellation_reason(transaction: Transa
     assert (row.status, row.reason) == ("cancelled", reason)
 
 
+async def test_a_payment_that_was_never_confirmed_is_no_declined_card(transaction: Transaction) -> None:
+    row = await given(transaction, "pending")
+    await when(transaction, row, PaymentDeclined, reason="not_confirmed")
+    assert row.reason == "expired"
+
+
+@pytest.mark.parametrize(("state", "was_paid"), [("pending", False), ("confirmed", True)])
+async def test_a_cancellation_says_whether_the_order_was_paid(transaction, state, was_paid):
+    await when(transaction, await given(transaction, state), CancelRequested)
+    assert [emission.event.was_paid for emission in emitted(transaction)] == [was_paid]
+
+
 @pytest.mark.parametrize(("ttl_seconds", "extended"), [(600, True), (-600, False)])
 async def test_3d_secure_extends_the_expiry_and_never_shortens_it(transaction, ttl_seconds, extended):
     row = await given(transaction, "pending")

@@ -33,6 +33,7 @@ class PaymentOut(BaseModel, from_attributes=True):
     external_cents: int = Field(0, description="The sum of the refunds that others have made, as in a dashboard.")
     charged_back_cents: int = Field(0, description="What the customer's bank has taken back in lost disputes.")
     owed_cents: int = Field(0, description="What the customer is still owed, because refunds have failed.")
+    repaid_cents: int = Field(0, description="What an operator has settled outside the provider, as by a transfer.")
     waiting_for: WaitingFor | None = Field(None, description="The customer's confirmation, or a refund's arrival.")
 
     @field_validator("status", mode="before")

@@ -246,6 +246,9 @@ async def test_a_full_refund_that_fails_three_times_is_owed_until_it_is_paid(pai
     payment = await paid.payment()
     assert (payment["status"], payment["owed_cents"], await paid.letters()) == ("refunded", 0, [])
     assert (amounts(paid.published("refund_settled")), await paid.findings()) == ([PRICE], [])
+    assert paid.published("refunded")[-1]["settles_debt"]
+    [shown] = (await system.user("ann").get(f"/payments?order_id={paid.id}"))["payments"]
+    assert (shown["repaid_cents"] == PRICE) == (how == "repaid")
 
 
 @pytest.mark.parametrize(("cents", "event"), [(900, "partially_refunded"), (800, "refund_rejected")])

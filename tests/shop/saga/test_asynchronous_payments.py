@@ -124,6 +124,26 @@ async def test_a_refund_waits_for_a_dispute_and_a_chargeback_cancels_the_order(s
     assert (await shop.stock(sku))["sold"] == 0
 
 
+@pytest.mark.parametrize(
+    ("token", "promise"), [("tok_3ds", "nothing is charged"), ("tok_ok", "We will refund what you have paid")]
+)
+async def test_a_cancellation_email_promises_a_refund_only_for_a_paid_order(
+    shop, mailbox, customer, sku, token, promise
+):
+    order_id = await shop.placed(customer, {sku: 1}, token=token)
+    await eventually(
+        lambda: shop.order(customer, order_id), lambda order: order["action"] or order["status"] != "pending"
+    )
+    await shop.cancelled(customer, order_id)
+
+    async def cancellations():
+        mails = await mailbox.mails(customer)
+        return [mail.text for mail in mails if mail.message_id == message_id(order_id, "order_cancelled")]
+
+    [text] = await eventually(cancellations, bool)
+    assert promise in text
+
+
 async def test_invalid_charge_cancels_the_order_as_rejected_not_declined(shop, books, customer, sku):
     order_id = await shop.placed(customer, {sku: 1}, token="tok_rejected")
 
@@ -150,8 +170,9 @@ async def test_a_refund_that_fails_for_good_is_owed_until_an_operator_has_repaid
     )
 
     assert (done.returncode, done.stderr) == (0, "")
-    kinds += ["payment_refunded", f"refund_settled/3/{cents}"]
+    kinds += [f"refund_settled/3/{cents}"]  # the last, so an email about a refund to the card would have come before it
     await mailbox.got(customer, *(message_id(order_id, kind) for kind in kinds))
+    assert (await shop.payment(customer, order_id))["repaid_cents"] == cents
     assert (await provider.ledger(order_id), await books.value("payments", letters, order_id)) == (["capture"], None)
 
 

@@ -305,7 +305,7 @@ def _status_events(  # noqa: C901, PLR0912  a table
         case "refunded", _ if balance and balance.columns.charged_back_cents > balance.columns.excess_cents:
             yield published.PaymentChargedBack.of(payment)
         case "refunded", _:
-            yield published.PaymentRefunded.of(payment)
+            yield published.PaymentRefunded.of(payment, settles_debt=bool(payment.owed_cents))
     has_hold_ended = payment.status in UNCAPTURED and status not in UNCAPTURED
     if (
         has_hold_ended

@@ -66,6 +66,8 @@ class PaymentVoided(Event, Referenced, type="{service}.voided.v1"):
 class PaymentRefunded(Event, Returned, type="{service}.refunded.v1"):
     """The whole charge is refunded. The amount is that of the charge, and includes earlier partial refunds."""
 
+    settles_debt: bool = False  # `PaymentRefundSettled` follows, and reports the same money
+
 
 class PaymentPartiallyRefunded(Event, Returned, type="{service}.partially_refunded.v1"):
     """The partial refund with this `key` has succeeded."""
