@@ -5,12 +5,15 @@ from collections.abc import AsyncIterator, Callable, Iterator
 from pathlib import Path
 from urllib.parse import urlsplit
 
+import aiohttp
 import pytest
 
+from outside.shop import Shop
 from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import NativeStack, free_base
 from web_pages.chromium import Page, chromium
 from web_pages.room import Room
+from web_pages.storefront import Customer, new_customer
 
 Keep = Callable[[str, bytes], None]
 PHONE, DESK = (390, 844), (1000, 760)
@@ -23,6 +26,14 @@ async def page(tmp_path: Path) -> AsyncIterator[Page]:
         yield page
         assert {urlsplit(url).hostname for url in page.asked} <= {"127.0.0.1", "localhost", None}
         assert page.complaints == []
+
+
+@pytest.fixture
+async def buyer(page: Page, session: aiohttp.ClientSession, shop: Shop, stack: NativeStack) -> AsyncIterator[Customer]:
+    """A new customer at the storefront."""
+    await shop.opened()
+    async with new_customer(page, session, shop, stack.url("edge")) as buyer:
+        yield buyer
 
 
 @pytest.fixture(scope="session")

@@ -6,6 +6,7 @@ import time
 from collections import deque
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from pathlib import Path
 from typing import Literal, NamedTuple
 from uuid import UUID
 
@@ -14,16 +15,20 @@ from aiohttp import web
 from multidict import CIMultiDictProxy
 
 from outside.provider import Provider
-from outside.shop import NO_TOKEN, Shop, fresh
+from outside.shop import NO_TOKEN, Document, Shop, fresh
 from outside.waiting import eventually
 from quicksand.base.ports import HOST
 from quicksand.stack import Stack
 from web_pages.accessibility import violations
-from web_pages.chromium import Page
+from web_pages.chromium import Page, tab
 
 DESK, PHONE = (1280, 800), (390, 844)
 MARKUP = "<img src=x onerror=window.attacked=1>"
 RETRY_AFTER_SECONDS = 2
+STEPS = (
+    "[...document.querySelectorAll('.steps li')].map((li) => `${li.firstChild.innerText}: ${li.lastChild.innerText}`)"
+)
+NOTICE_LINK = "[...document.querySelectorAll('.notices a')].find((link) => link.checkVisibility())"
 HOP_BY_HOP = {"connection", "content-length", "host", "transfer-encoding"}
 
 
@@ -38,10 +43,13 @@ class Network:
 
     Each of `faults` hits one POST /orders. `shed` rejects it. The others let the shop place the order: `hold` never
     responds, `cut` breaks the response off, and `expire` responds with 401.
+
+    An `outage` hits every POST while it lasts: `down` loses the request, and `mute` the response.
     """
 
     def __init__(self, session: aiohttp.ClientSession, edge: str, token: str) -> None:
         self.faults: deque[Literal["cut", "expire", "hold", "shed"]] = deque()
+        self.outage: Literal["down", "mute"] | None = None
         self.requests: list[Request] = []
         self.documents: dict[str, object] = {}  # by path: served in place of the edge's response
         self.held = asyncio.Event()
@@ -59,13 +67,14 @@ class Network:
         if request.path in self.documents:
             return web.json_response(self.documents[request.path])
         fault = self.faults.popleft() if self.faults and path == "POST /orders" else None
-        if fault == "shed":
+        outage = self.outage if request.method == "POST" else None
+        if fault == "shed" or outage == "down":
             return web.Response(status=503, headers={"Retry-After": str(RETRY_AFTER_SECONDS)})
         url, sent = self._edge + request.path_qs, await request.read()
         async with self._session.request(request.method, url, headers=_passed(request.headers), data=sent) as found:
             status, headers, body = found.status, _passed(found.headers), await found.read()
-        if fault == "expire":
-            return web.Response(status=401)
+        if fault == "expire" or outage == "mute":
+            return web.Response(status=401 if fault else 504)
         if fault == "hold":
             self.held.set()
             await asyncio.Event().wait()
@@ -105,6 +114,21 @@ class Storefront:
         """Wait until all of these can be read."""
         await self.page.until(f"{json.dumps(texts)}.every((text) => document.body?.innerText.includes(text))")
 
+    async def text(self) -> str:
+        return await self.page.run("document.body.innerText")
+
+    async def has_step(self, name: str, state: str) -> None:
+        """Wait until the order's view has this step."""
+        await self.page.until(f"{STEPS}.includes({json.dumps(f'{name}: {state}')})")
+
+    async def steps(self) -> list[str]:
+        return await self.page.run(STEPS)
+
+    async def cancel(self) -> None:
+        """The order on the page."""
+        await self.click(part("cancel"))
+        await self.click("dialog [value=cancel]")
+
     async def click(self, selector: str, times: int = 1) -> None:
         """With the mouse, once it is visible. A second click hits whatever is at that place by then."""
         element = f"document.querySelector({json.dumps(selector)})"
@@ -139,12 +163,16 @@ class Customer(Storefront):
         super().__init__(page, origin)
         self.shop, self.name, self.network = shop, name, network
 
+    async def orders(self) -> list[Document]:
+        """All of them, newest first."""
+        await self.shop.stock_up(1)  # a write, whose token is later than the browser's
+        return (await self.shop.ask("GET", "/orders?limit=100", customer=self.name)).json()["orders"]
+
     async def has_paid_once(self, provider: Provider) -> None:
         """The order on the page is confirmed, is the customer's only one, and has one charge in the ledger."""
         order_id = await self.order_id()
         await self.says("Your tickets are booked")
-        orders = (await self.shop.ask("GET", "/orders", customer=self.name)).json()["orders"]
-        assert [order["id"] for order in orders] == [str(order_id)]
+        assert [order["id"] for order in await self.orders()] == [str(order_id)]
         assert await provider.ledger(order_id) == ["capture"]
         assert len({post.headers["Idempotency-Key"] for post in self.network.posts}) == 1
 
@@ -162,6 +190,16 @@ async def new_customer(page: Page, session: aiohttp.ClientSession, shop: Shop, e
         await page.open("about:blank")
     finally:
         await runner.cleanup()
+
+
+@asynccontextmanager
+async def further_tab(customer: Customer, directory: Path) -> AsyncIterator[Storefront]:
+    """Of the browser that keeps its files in `directory`."""
+    async with tab(directory) as page:
+        await page.screen(DESK)
+        yield Storefront(page, customer.url.removesuffix("/shop"))
+        await page.open("about:blank")
+        assert page.complaints == []
 
 
 @asynccontextmanager
@@ -192,7 +230,7 @@ async def buy_while_payment_is_killed(customer: Customer, stack: Stack, provider
         assert await provider.ledger(order_id) == []
     await customer.has_paid_once(provider)
     assert len(customer.network.posts) == 2  # the first click's, and the reloaded page's
-    await customer.says("Sent to visitor@shop.example")
+    await customer.has_step("Confirmation email", "Sent")
 
 
 async def audit_every_view_of_a_product_named_like_markup(customer: Customer) -> None:

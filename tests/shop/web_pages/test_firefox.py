@@ -57,7 +57,8 @@ async def test_the_storefront_sells_and_refunds_and_charges_once_through_reloads
     assert await violations(page) == []
     await visitor.click(part("pay"), times=2)
     order_id = await visitor.order_id()
-    await visitor.says("Your tickets are booked", "Sent to visitor@shop.example")
+    await visitor.says("Your tickets are booked")
+    await visitor.has_step("Confirmation email", "Sent")
     await look(page, keep, "confirmed")
     await visitor.click(part("cancel"))
     await look(page, keep, "question")

@@ -1,31 +1,27 @@
 """The storefront in a real browser. With PICTURES=DIRECTORY, each view is kept: light and dark, desktop and phone."""
 
+import asyncio
+import json
+import os
+import sys
+import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from pathlib import Path
 
-import aiohttp
 import pytest
 
+from outside.books import Books
 from outside.provider import Provider
 from outside.shop import Shop, fresh
+from outside.waiting import eventually
 from quicksand.runtimes.native import NativeStack
 from web_pages import storefront
-from web_pages.chromium import Page, tab
+from web_pages.chromium import Page
 from web_pages.conftest import Keep
-from web_pages.storefront import DESK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
+from web_pages.storefront import DESK, NOTICE_LINK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
 
 Look = Callable[[str], Awaitable[None]]
-AGE_THE_ORDER = """{
-    const name = "unfinished-order:visitor", order = JSON.parse(localStorage[name]);
-    localStorage[name] = JSON.stringify({...order, createdAt: order.createdAt - 3600_000});
-}"""
-
-
-@pytest.fixture
-async def buyer(page: Page, session: aiohttp.ClientSession, shop: Shop, stack: NativeStack) -> AsyncIterator[Customer]:
-    await shop.opened()
-    async with storefront.new_customer(page, session, shop, stack.url("edge")) as buyer:
-        yield buyer
+AN_HOUR_LATER = "{ const now = Date.now; Date.now = () => now() + 3600_000 }"
 
 
 @pytest.fixture
@@ -54,7 +50,8 @@ async def test_a_visitor_buys_a_ticket_reads_the_email_and_cancels(
     await look("checkout")
     await visitor.click(part("pay"), times=2)
     order_id = await visitor.order_id()
-    await visitor.says("Your tickets are booked", "Sent to visitor@shop.example", "Open the test inbox")
+    await visitor.says("Your tickets are booked", "visitor@shop.example", "Open the test inbox")
+    await visitor.has_step("Confirmation email", "Sent")
     await look("confirmed")
     inbox = await page.run(f"document.querySelector('{part('inbox')}').href")
 
@@ -63,8 +60,7 @@ async def test_a_visitor_buys_a_ticket_reads_the_email_and_cancels(
     await visitor.click("dialog [value=keep]")
     await page.until("!document.querySelector('dialog').open")
     assert (await shop.order("visitor", order_id))["status"] == "confirmed"
-    await visitor.click(part("cancel"))
-    await visitor.click("dialog [value=cancel]")
+    await visitor.cancel()
     await visitor.says("Your order is cancelled", "Refunded", "Refund email")
     assert await provider.ledger(order_id) == ["capture", "refund"]
     await look("cancelled")
@@ -99,13 +95,10 @@ async def test_a_double_click_and_reloads_while_payment_is_killed_charge_once(
 @pytest.fixture
 async def second(buyer: Customer, sku: str, tmp_path: Path) -> AsyncIterator[Storefront]:
     """A second tab of the buyer's browser, with the checkout open."""
-    async with tab(tmp_path) as page:
-        second = Storefront(page, buyer.url.removesuffix("/shop"))
-        await page.screen(DESK)
+    async with storefront.further_tab(buyer, tmp_path) as second:
         await second.go(f"checkout/{sku}")
         await second.says("Pay €12.50")
         yield second
-        assert page.complaints == []
 
 
 @pytest.mark.parametrize("reloaded", [False, True])
@@ -116,6 +109,8 @@ async def test_a_second_tab_orders_again_only_on_purpose(
     first = await buyer.order_id()
     if reloaded:
         await second.reload()
+    await buyer.says("Your tickets are booked")
+    await second.page.until(f"document.forms[0] && !{NOTICE_LINK}")  # the notice would move the button
 
     await second.click(part("pay"), times=2)
     await second.says("We have not placed a second order")
@@ -124,22 +119,145 @@ async def test_a_second_tab_orders_again_only_on_purpose(
 
     await second.click(part("pay"))
     again = await second.order_id()
+    await second.says("Your tickets are booked")
     await buyer.buy(sku)
     assert len({first, again, await buyer.order_id()}) == 3
 
 
-async def test_two_tabs_that_pay_at_the_same_moment_send_one_key(
+async def test_of_two_tabs_that_pay_at_the_same_moment_one_is_refused(
     buyer: Customer, second: Storefront, sku: str, provider: Provider
 ) -> None:
-    # It sees the storage as it was before the first tab's click.
-    await second.page.run(
-        "{ const seen = {...localStorage}; Storage.prototype.getItem = (name) => seen[name] ?? null }"
-    )
-    await buyer.buy(sku)
-    first = await buyer.order_id()
+    await buyer.go(f"checkout/{sku}")
+    await buyer.says("Pay €12.50")
+    # Neither tab hears of the other.
+    pay = "BroadcastChannel.prototype.postMessage = () => {}; document.forms[0].requestSubmit()"
+    await asyncio.gather(buyer.page.run(pay), second.page.run(pay))
+    for each in (buyer, second):
+        await each.page.until("/tickets are booked|not placed a second order/.test(document.body.innerText)")
+    assert sorted(["are booked" in await each.text() for each in (buyer, second)]) == [False, True]
+    [order] = await buyer.orders()
+    assert await provider.ledger(order["id"]) == ["capture"]
+
+
+async def test_the_notice_leads_to_the_order_that_another_tab_has_finished(
+    buyer: Customer, second: Storefront, sku: str, provider: Provider, look: Look
+) -> None:
+    buyer.network.outage = "down"
     await second.click(part("pay"))
-    assert await second.order_id() == first
+    await second.says("We keep trying")
+    await buyer.go()
+    await buyer.says("is not finished", "available")
+    await look("unfinished")
+    link = await buyer.page.run(f"{NOTICE_LINK}.href")
+    buyer.network.outage = None
+    order_id = await second.order_id()
+    await buyer.page.until("!document.body.innerText.includes('Go to that order')")
+
+    await buyer.page.open(link)
+    assert await buyer.order_id() == order_id
     await buyer.has_paid_once(provider)
+
+
+async def test_a_reloaded_checkout_opens_the_order_that_another_tab_has_finished(
+    buyer: Customer, second: Storefront, sku: str, provider: Provider
+) -> None:
+    buyer.network.outage = "down"
+    await second.click(part("pay"))
+    await second.says("We keep trying")
+    await buyer.go(f"checkout/{sku}")
+    await buyer.says("We keep trying")
+    address = await buyer.page.run("location.href")
+    await buyer.page.open("about:blank")  # as a browser unloads a tab in the background
+    buyer.network.outage = None
+    await second.says("Your tickets are booked")
+
+    await buyer.page.open(address)
+    await buyer.has_paid_once(provider)
+
+
+async def test_a_purchase_survives_a_reload_that_comes_before_its_record(
+    buyer: Customer, sku: str, provider: Provider
+) -> None:
+    await buyer.go(f"checkout/{sku}")
+    await buyer.says("Pay €12.50")
+    await buyer.page.run("IDBObjectStore.prototype.get = () => ({})")  # a request that never completes
+    await buyer.click(part("pay"))
+    await buyer.says("Placing your order")
+    await buyer.reload()
+    await buyer.has_paid_once(provider)
+
+
+async def test_other_tickets_are_bought_while_a_purchase_is_unfinished(
+    buyer: Customer, second: Storefront, shop: Shop, sku: str
+) -> None:
+    other = await shop.stock_up()
+    await buyer.go(f"checkout/{other}")
+    await buyer.says("Pay €12.50")
+    buyer.network.outage = "mute"
+    for each in (second, buyer):
+        await each.page.click(part("pay"))
+        await each.says("We keep trying")
+    buyer.network.outage = None
+    await second.says("Your tickets are booked", f"× Ticket {sku}")  # noqa: RUF001  as the page writes it
+    await buyer.says("Your tickets are booked", f"× Ticket {other}")  # noqa: RUF001
+    assert sorted(order["items"][0]["sku"] for order in await buyer.orders()) == sorted([sku, other])
+
+
+@pytest.mark.parametrize(
+    ("stocked", "notice", "outcome"),
+    [(1, "has gone through", "Your tickets are booked"), (0, "was not accepted", "There are not enough tickets left")],
+)
+async def test_a_purchase_goes_on_in_another_view_and_its_outcome_waits_to_be_seen(
+    buyer: Customer, shop: Shop, look: Look, *, stocked: int, notice: str, outcome: str
+) -> None:
+    buyer.network.outage = "down"
+    await buyer.buy(await shop.stock_up(stocked))
+    await buyer.says("We keep trying")
+    await buyer.go("orders")
+    await buyer.says("is not finished", "You have no orders yet")
+    buyer.network.outage = None
+    await buyer.says(notice)
+    await buyer.page.until(f"document.querySelectorAll('.orders li').length == {stocked}")
+    await buyer.reload()
+    await buyer.says(notice)
+    await look(f"outcome-{stocked}")
+    await buyer.page.run(f"{NOTICE_LINK}.click()")
+    await buyer.says(outcome)
+    await buyer.go()
+    await buyer.says("Be there")
+    await buyer.page.until(f"!{NOTICE_LINK}")
+
+
+async def test_a_cancellation_resumes_after_a_reload(
+    buyer: Customer, sku: str, stack: NativeStack, provider: Provider, look: Look
+) -> None:
+    await buyer.buy(sku)
+    order_id = await buyer.order_id()
+    await buyer.says("Your tickets are booked")
+    async with killed(stack, "order"):
+        await buyer.cancel()
+        await buyer.says("We keep trying")
+        await look("cancelling")
+        await buyer.reload()
+        await buyer.says("Your cancellation is not finished")
+    await buyer.says("Your order is cancelled")
+    await provider.ledger_says(order_id, "capture", "refund")
+
+
+async def test_the_unfinished_order_of_an_earlier_release_is_finished_with_its_key(
+    buyer: Customer, sku: str, provider: Provider
+) -> None:
+    body = {"items": [{"sku": sku, "quantity": 1}], "payment_token": "tok_ok", "email": "ann@shop.example"}
+    product = {"sku": sku, "name": "Opera", "price_cents": 1250, "currency": "EUR"}
+    order = json.dumps({"key": "0" * 32, "body": body, "context": product, "createdAt": time.time() * 1000})
+    await buyer.go()
+    await buyer.says("Be there")
+    await buyer.page.run(f"localStorage['unfinished-order:visitor'] = {json.dumps(order)}")
+    await buyer.reload()
+    await buyer.says("Your order for Opera has gone through")
+    await buyer.click("#intentions a")
+    await buyer.has_paid_once(provider)
+    assert buyer.network.posts[0].headers["Idempotency-Key"] == "0" * 32
 
 
 async def test_a_rejection_in_one_tab_is_no_order_for_the_other(buyer: Customer, second: Storefront, sku: str) -> None:
@@ -148,7 +266,7 @@ async def test_a_rejection_in_one_tab_is_no_order_for_the_other(buyer: Customer,
     await buyer.page.run("document.forms[0].email.value = 'a..b@shop.example'")
     await buyer.click(part("pay"))
     await buyer.says("Please check your email address")
-    await second.click(part("pay"))
+    await second.page.click(part("pay"))
     await second.says("Your tickets are booked")
 
 
@@ -170,10 +288,12 @@ async def test_an_order_keeps_its_key_through_a_401_and_an_old_one_waits_for_the
     buyer.network.faults.append("expire")
     await buyer.buy(sku)
     await buyer.says("Ordering is not available")
-    await buyer.page.run(AGE_THE_ORDER)
     await buyer.go()
-    await buyer.says("Your last order is not finished")
-    await buyer.go("checkout/festival-day")
+    await buyer.says("needs a new login")
+    await buyer.page.preload(AN_HOUR_LATER)
+    await buyer.reload()
+    await buyer.says("we do not know whether it was placed")
+    await buyer.click("#intentions a")
     await buyer.says("We do not know whether this order was placed", sku)
     await look("unknown")
     assert len(buyer.network.posts) == 1
@@ -264,6 +384,67 @@ async def test_a_withdrawn_product_is_not_sold_and_its_cancelled_order_keeps_its
     await buyer.go(f"orders/{order_id}")
     await buyer.says("We have cancelled your order", "Opera")
     await look("cancelled-by-staff")
+
+
+async def test_what_a_stopped_service_knows_is_not_available(
+    buyer: Customer, sku: str, stack: NativeStack, look: Look
+) -> None:
+    await buyer.buy(sku)
+    await buyer.says("Your tickets are booked")
+    await buyer.cancel()
+    await buyer.says("Refund email")
+    async with killed(stack, "payment"), killed(stack, "notification"):
+        await buyer.reload()
+        await buyer.has_step("Payment", "Not available now")
+        assert (await buyer.steps())[1:] == ["Payment: Not available now", "Emails: Not available now"]
+        await look("not-available")
+    await buyer.has_step("Refund of €12.50", "Refunded to your card")
+    await buyer.has_step("Refund email", "Sent")
+
+
+async def test_a_failed_refund_is_owed_and_then_repaid_once(
+    buyer: Customer, sku: str, stack: NativeStack, shop: Shop, books: Books, look: Look
+) -> None:
+    order_id = await shop.placed(buyer.name, {sku: 1}, token="tok_refund_fails_thrice")
+    await buyer.go(f"orders/{order_id}")
+    await buyer.says("Your tickets are booked")
+    await buyer.cancel()
+    await buyer.says("Email about the failed refund")
+    await look("owed")
+    owed = await buyer.text()
+    await eventually(lambda: books.value("payments", "SELECT reason FROM parked WHERE subject = $1", order_id), bool)
+    command = ("-m", "quicksand", "resolve-refund", str(order_id), "1250", "repaid")
+    environment = os.environ | {"STACK": stack.name, "RUNTIME": "native"}
+    assert await (await asyncio.create_subprocess_exec(sys.executable, *command, env=environment)).wait() == 0
+
+    assert "we still owe you" in owed
+    assert "your card" not in owed
+    await buyer.has_step("Refund of €12.50", "Repaid directly, not to your card")
+    await buyer.has_step("Email about the repayment", "Sent")
+    assert [step for step in await buyer.steps() if step.startswith("Refund")] == [
+        "Refund of €12.50: Repaid directly, not to your card"
+    ]
+    await look("repaid")
+
+
+async def test_a_partial_refund_by_hand_is_shown(buyer: Customer, sku: str, provider: Provider, look: Look) -> None:
+    await buyer.buy(sku)
+    await buyer.says("Your tickets are booked")
+    await provider.refund_by_hand(await buyer.order_id(), 500)
+    await buyer.has_step("Refund of €5.00", "Refunded to your card")
+    await buyer.says("Your tickets are booked")
+    await look("partly-refunded")
+
+
+async def test_no_card_was_tried_for_an_order_that_expired_while_payment_was_down(
+    buyer: Customer, sku: str, stack: NativeStack, provider: Provider, look: Look
+) -> None:
+    async with killed(stack, "payment"):
+        await buyer.buy(sku)
+        await buyer.says("Your order has expired")
+    await buyer.has_step("Payment", "No card was tried")
+    assert await provider.asked(await buyer.order_id()) == []
+    await look("expired")
 
 
 async def test_the_quota_is_explained(buyer: Customer, stack: NativeStack, shop: Shop, sku: str, look: Look) -> None:

@@ -223,8 +223,8 @@ edgeDirectories:
       visitor]
   frontend-storefront:
     mountPath: /services/storefront/public
-    files: [404.html, api.js, dom.js, format.js, icon.svg, index.html, login.js, main.js, style.css, views/checkout.js, views/events.js,
-      views/items.js, views/order.js, views/orders.js, views/pages.js]
+    files: [404.html, api.js, dom.js, format.js, icon.svg, index.html, intentions.js, login.js, main.js, style.css, views/checkout.js,
+      views/events.js, views/items.js, views/notices.js, views/order.js, views/orders.js, views/pages.js]
 hostPorts: {PROVIDER_PORT: '8091', MAIL_PORT: '8092', MAIL_SMTP_PORT: '8093'}
 developmentSecrets:
   backup.conf: |

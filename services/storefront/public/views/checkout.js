@@ -1,23 +1,28 @@
-// The order form. An unfinished order takes it over, so the customer cannot begin a second one by mistake.
+// The order form. Once the customer has paid, its address has that purchase's key, and never leads to an empty form.
 import { ApiError, sleep } from "../api.js";
 import { paint, say, setText } from "../dom.js";
 import { availability, money } from "../format.js";
+import { newPurchase } from "../intentions.js";
 
 const STOCK_POLL_MS = 3_000;
 const DOUBLE_CLICK_MS = 1_000;
+const PLACING = "Placing your order…";
 const ORDERED_ELSEWHERE =
-  "You have ordered tickets for this event since you opened this page: see My orders. " +
+  "Since you opened this page, you have sent another order for this event. " +
   "We have not placed a second order. If you want one, pay again.";
 
-export async function checkout(visit, sku) {
-  const { api } = visit;
-  const unfinished = api.unfinishedOrder;
-  if (unfinished && unfinished.context.sku !== sku) return location.replace(`#/checkout/${unfinished.context.sku}`);
-  // The history entry knows which orders came before this form, because a browser may reload a tab in the background.
-  const noteLatestOrder = () => history.replaceState({ latestOrder: api.latestOrder(sku) }, "");
-  if (!history.state) noteLatestOrder();
+export async function checkout(visit, sku, key) {
+  const { api, intentions } = visit;
+  await intentions.sync(); // another tab's message may not have arrived yet
+  // The history entry knows which purchases came before this form, because a browser may reload a tab in the background.
+  const notePurchases = () => history.replaceState({ known: intentions.purchases(sku).map((one) => one.key) }, "");
+  if (!history.state?.known) notePurchases();
+  if (history.state.purchase) await intentions.buy(history.state.purchase, history.state.known);
+  // An unfinished purchase takes the form over, so the customer cannot begin a second one by mistake.
+  key ??= intentions.purchases(sku).findLast(({ state, seen }) => state !== "done" && !seen)?.key;
   // The stored product lets the form come back after a reload while the shop is down.
-  let product = unfinished?.context ?? (await visit.load((options) => api.product(sku, options)));
+  let product = intentions.all.get(key)?.product ?? (await visit.load((options) => api.product(sku, options)));
+  let shown; // the purchase's state that the form shows
   if (product.withdrawn) return showWithdrawn(visit, product);
   const parts = visit.show("checkout", "Checkout");
   const { form, fields, pay, progress, error, unknown } = parts;
@@ -37,45 +42,44 @@ export async function checkout(visit, sku) {
     pay.ariaDisabled = String(state !== "editing");
     pay.hidden = state === "unknown";
     unknown.hidden = state !== "unknown";
-    say(progress, state === "sending" ? "Placing your order…" : "");
+    say(progress, state === "sending" ? PLACING : "");
     say(error, notice);
-    if (state === "unknown") unknown.scrollIntoView({ block: "nearest" });
+    if (state === "unknown") parts.retry.focus();
   }
 
-  // Shows a stored order in the form, and makes it the one that the buttons act on.
-  function hold(order) {
-    product = order.context;
-    quantity.value = order.body.items[0].quantity;
-    email.value = order.body.email;
-    card.value = order.body.payment_token;
+  // Shows a recorded purchase in the form, and makes it the one that the form follows.
+  function hold(purchase) {
+    ({ key, product } = purchase);
+    shown = null;
+    history.replaceState(history.state, "", `#/checkout/${sku}/${key}`);
+    visit.showNotices();
+    quantity.value = purchase.body.items[0].quantity;
+    email.value = purchase.body.email;
+    card.value = purchase.body.payment_token;
     showTotal();
-    parts.retry.onclick = () => visit.run(() => send(order));
-    parts.discard.onclick = () => {
-      api.forgetOrder(order);
-      location.replace("#/orders");
-    };
   }
 
-  async function send(order) {
-    hold(order);
-    enter("sending");
-    let retries = 0;
-    const onRetry = (failure) => {
-      say(progress, `${cause(failure)} We keep trying, and you will be charged only once.`);
-      if (++retries === 1) progress.scrollIntoView({ block: "nearest" });
-    };
-    try {
-      const { id } = await api.sendOrder(order, { signal: visit.signal, onRetry });
-      location.replace(`#/orders/${id}`); // Back does not return to the form
-    } catch (failure) {
-      if (!(failure instanceof ApiError) || failure.status === 401) throw failure;
-      if (!failure.retryable) noteLatestOrder();
-      if (failure.problem.reason === "withdrawn") return showWithdrawn(visit, product);
-      if (failure.problem.reason === "price_changed") return reprice(failure.problem);
-      enter(failure.retryable ? "unknown" : "editing");
-      if (failure.retryable) parts.retry.focus();
-      else say(error, rejection(failure));
+  function follow() {
+    if (!key || !location.hash.endsWith(key)) return; // the address changes a moment before the visit ends
+    const [purchase, failure] = [intentions.all.get(key), intentions.attempts.get(key)];
+    if (!purchase) return location.replace("#/orders"); // it is too old, or of another browser
+    if (purchase.state === "done") return location.replace(`#/orders/${purchase.order.id}`); // Back skips the form
+    if (failure?.status === 401) throw failure;
+    if (purchase.state !== shown) {
+      shown = purchase.state;
+      if (shown === "rejected") return reject(new ApiError(purchase.error.status, purchase.error.problem));
+      enter(shown);
     }
+    if (shown !== "sending" || !failure) return;
+    const isFirst = progress.textContent === PLACING;
+    say(progress, `${cause(failure)} We keep trying, and you will be charged only once.`);
+    if (isFirst) progress.scrollIntoView({ block: "nearest" });
+  }
+
+  function reject(failure) {
+    if (failure.problem.reason === "withdrawn") return showWithdrawn(visit, product);
+    if (failure.problem.reason === "price_changed") return reprice(failure.problem);
+    enter("editing", rejection(failure));
   }
 
   // The price comes from the rejection, because a cache may still have the old one.
@@ -111,22 +115,26 @@ export async function checkout(visit, sku) {
       email: email.value,
       expected: { total_cents: product.price_cents * quantity.value, currency: product.currency },
     };
-    visit.run(() => {
-      if (!api.unfinishedOrder && api.latestOrder(sku) !== history.state?.latestOrder) {
-        noteLatestOrder();
-        return askAgain(ORDERED_ELSEWHERE);
-      }
-      const order = api.prepareOrder(body, product); // or the one that another tab has begun
-      return order.context.sku === sku ? send(order) : location.replace(`#/checkout/${order.context.sku}`);
+    const purchase = newPurchase(body, product);
+    history.replaceState({ ...history.state, purchase }, ""); // a reload may come before the record is written
+    enter("sending");
+    visit.run(async () => {
+      await intentions.buy(purchase, history.state.known);
+      if (history.state?.purchase?.key !== purchase.key) return; // the customer has left meanwhile
+      notePurchases();
+      if (!intentions.all.has(purchase.key)) return askAgain(ORDERED_ELSEWHERE);
+      hold(purchase);
+      return follow();
     });
   };
+  parts.retry.onclick = () => visit.run(() => intentions.retry(key));
+  parts.discard.onclick = () => {
+    intentions.dismiss({ key, state: "unknown" });
+    location.replace("#/orders");
+  };
 
-  if (unfinished && api.mayResume(unfinished)) {
-    visit.run(() => send(unfinished));
-  } else if (unfinished) {
-    hold(unfinished);
-    enter("unknown");
-  }
+  if (intentions.all.has(key)) hold(intentions.all.get(key));
+  visit.follow(follow);
 
   for (;;) {
     say(parts.stock, ...availability(await visit.load((options) => api.stock(sku, options))));

@@ -1,19 +1,13 @@
 // The client of the shop's HTTP API. It knows nothing of the page.
 //
 // - A request is retried after a network error, a timeout, 408, 429 or 5xx, with backoff, and never before Retry-After.
-// - An order is stored with its Idempotency-Key before it is sent, until its outcome is known. So a retry, a double
-//   click, a reload or a second tab sends the same key, and the shop places one order.
-// - All tabs share the key of a product's next order, and know its latest order. So a form that was open in another tab
-//   can tell that its purchase has been made.
 // - Reads send the consistency token of the latest write, so they include that write.
 //
-// Each request takes the options { signal, onRetry }. It rejects with an ApiError, or with the signal's reason.
+// Each request takes the options { signal, onRetry, mayRetry }. It rejects with an ApiError, or with the signal's reason.
 
 const TIMEOUT_MS = 15_000;
 const FIRST_BACKOFF_MS = 500;
 const LONGEST_BACKOFF_MS = 8_000;
-const COMMAND_RETRY_MS = 5 * 60_000; // later, the customer may no longer want it
-const KEY_LIFETIME_MS = 24 * 3600_000; // well below the seven days for which the shop remembers a key
 const CONSISTENCY = "X-Consistency-Token";
 
 export class ApiError extends Error {
@@ -70,82 +64,15 @@ export class Api {
     return this.#read(`/orders/${encodeURIComponent(id)}/timeline`, options);
   }
 
+  /** The shop places one order for each key. Store the key first, as intentions.js does. */
+  place(body, key, options) {
+    const headers = { "Idempotency-Key": key, "Content-Type": "application/json" };
+    return this.#command("/orders", { headers, body: JSON.stringify(body) }, options);
+  }
+
   /** It needs no key: cancelling twice changes nothing. */
   cancel(id, options) {
     return this.#command(`/orders/${encodeURIComponent(id)}/cancel`, {}, options);
-  }
-
-  /** The customer's order whose outcome is unknown, as { key, body, context, createdAt }, or null. */
-  get unfinishedOrder() {
-    const stored = JSON.parse(this.#storage.getItem(this.#unfinishedName));
-    return stored && Date.now() - stored.createdAt < KEY_LIFETIME_MS ? stored : null;
-  }
-
-  /**
-   * The key of the latest order of this product that this browser may have placed, or null. Call it when a form opens,
-   * and again before `prepareOrder`: if it has changed, another tab has made the purchase.
-   */
-  latestOrder(sku) {
-    return this.#purchase(sku).latest;
-  }
-
-  /** Stores an order for `sendOrder`, unless one is unfinished. `context` is what the page needs to show it again. */
-  prepareOrder(body, context) {
-    const unfinished = this.unfinishedOrder;
-    if (unfinished) return unfinished;
-    const { sku } = body.items[0];
-    const { next, latest } = this.#purchase(sku);
-    const order = { key: next, follows: latest, body, context, createdAt: Date.now() };
-    this.#storage.setItem(this.#unfinishedName, JSON.stringify(order));
-    this.#setLatest(sku, order.key);
-    return order;
-  }
-
-  /** Whether an unfinished order is recent enough to be sent without asking the customer again. */
-  mayResume(order) {
-    return Date.now() - order.createdAt < COMMAND_RETRY_MS;
-  }
-
-  /** Sends a prepared order, any number of times. It stays unfinished until the shop has accepted or rejected it. */
-  async sendOrder(order, options) {
-    const headers = { "Idempotency-Key": order.key, "Content-Type": "application/json" };
-    try {
-      const accepted = await this.#command("/orders", { headers, body: JSON.stringify(order.body) }, options);
-      this.forgetOrder(order);
-      return accepted;
-    } catch (error) {
-      // A 401 says nothing about earlier attempts: the key is needed again after the login.
-      if (error instanceof ApiError && !error.retryable && error.status !== 401) {
-        const { sku } = order.body.items[0];
-        if (this.latestOrder(sku) === order.key) this.#setLatest(sku, order.follows ?? null);
-        this.forgetOrder(order);
-      }
-      throw error;
-    }
-  }
-
-  /** Gives up an unfinished order. The shop may have placed it. */
-  forgetOrder(order) {
-    if (this.unfinishedOrder?.key === order.key) this.#storage.removeItem(this.#unfinishedName);
-  }
-
-  // The next key exists before any click, because a tab sees another tab's writes only after a moment.
-  #purchase(sku) {
-    return JSON.parse(this.#storage.getItem(this.#purchaseName(sku))) ?? this.#setLatest(sku, null);
-  }
-
-  #setLatest(sku, latest) {
-    const purchase = { latest, next: randomKey() };
-    this.#storage.setItem(this.#purchaseName(sku), JSON.stringify(purchase));
-    return purchase;
-  }
-
-  #purchaseName(sku) {
-    return `purchase:${this.#session?.customer ?? ""}:${sku}`;
-  }
-
-  get #unfinishedName() {
-    return `unfinished-order:${this.#session?.customer ?? ""}`;
   }
 
   get #authorization() {
@@ -165,13 +92,13 @@ export class Api {
 
   async #command(path, { headers, body }, options) {
     const request = { method: "POST", headers: { ...this.#authorization, ...headers }, body };
-    const response = await retrying(this.#origin + path, request, options, Date.now() + COMMAND_RETRY_MS);
+    const response = await retrying(this.#origin + path, request, options);
     if (response.headers.has(CONSISTENCY)) this.#storage.setItem(CONSISTENCY, response.headers.get(CONSISTENCY));
     return response.body;
   }
 }
 
-async function retrying(url, request, { signal, onRetry } = {}, deadline = Infinity) {
+async function retrying(url, request, { signal, onRetry, mayRetry = () => true } = {}) {
   for (let failures = 0; ; failures++) {
     try {
       return await attempt(url, request, signal);
@@ -180,10 +107,9 @@ async function retrying(url, request, { signal, onRetry } = {}, deadline = Infin
       // The jitter is added to Retry-After, so that clients who were rejected together do not return together.
       const backoffMs = Math.min(LONGEST_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** failures);
       const delayMs = Math.max(error.retryAfterMs, backoffMs / 2) + (Math.random() * backoffMs) / 2;
-      if (Date.now() + delayMs > deadline) throw error;
       onRetry?.(error, delayMs);
       await sleep(delayMs, signal);
-      if (Date.now() > deadline) throw error; // the device was asleep
+      if (!mayRetry()) throw error;
     }
   }
 }
@@ -223,11 +149,6 @@ export function sleep(ms, signal) {
     }, ms);
     signal?.addEventListener("abort", abort, { once: true });
   });
-}
-
-// crypto.randomUUID needs HTTPS or localhost.
-function randomKey() {
-  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 function query(parameters) {

@@ -6,6 +6,12 @@ export function copy(id) {
   return { root, ...Object.fromEntries([...root.querySelectorAll("[data-part]")].map((part) => [part.dataset.part, part])) };
 }
 
+/** Gives the list one copy of a template for each item, and calls `write(element, item)`. Elements keep their focus. */
+export function fill(list, id, items, write) {
+  while (list.childElementCount > items.length) list.lastElementChild.remove();
+  items.forEach((item, at) => write(list.children[at] ?? list.appendChild(copy(id).root), item));
+}
+
 /** Changes the text only if it differs: a screen reader announces every change in a live region. */
 export function setText(element, text) {
   if (element.textContent !== text) element.textContent = text;

@@ -1,15 +1,17 @@
 // The page's frame: the session, the routes, and the notices above every view.
 import { Api, sleep } from "./api.js";
 import { copy, say, setText } from "./dom.js";
+import { Intentions } from "./intentions.js";
 import { Login } from "./login.js";
 import { checkout } from "./views/checkout.js";
 import { events } from "./views/events.js";
+import { showNotices } from "./views/notices.js";
 import { order } from "./views/order.js";
 import { orders } from "./views/orders.js";
 
 const ROUTES = [
   { pattern: /^(?:#\/?)?$/, view: events, section: "events", anonymous: true },
-  { pattern: /^#\/checkout\/(\w[\w.-]*)$/, view: checkout, section: "events" },
+  { pattern: /^#\/checkout\/(\w[\w.-]*)(?:\/(\w+))?$/, view: checkout, section: "events" },
   { pattern: /^#\/orders$/, view: orders, section: "orders" },
   { pattern: /^#\/orders\/([\w-]+)$/, view: order, section: "orders" },
 ];
@@ -64,6 +66,12 @@ class Visit {
   async pause(ms) {
     do await sleep(ms, this.signal);
     while (document.hidden);
+  }
+
+  /** Calls `listener` now, and whenever the customer's intentions change. */
+  follow(listener) {
+    this.intentions.addEventListener("change", () => this.run(listener), { signal: this.signal });
+    this.run(listener);
   }
 
   /** Runs work beside the view, such as a click's. Its failure replaces the view with an explanation. */
@@ -130,14 +138,12 @@ function open(shop, options) {
   for (const link of document.querySelectorAll("nav a")) {
     link.ariaCurrent = link.dataset.section === route?.section ? "true" : null;
   }
+  shop.showNotices();
   visit.run(() => {
-    const unfinished = shop.api.unfinishedOrder;
-    element("unfinished").hidden = !unfinished || route?.view === checkout;
-    element("finish").href = `#/checkout/${unfinished?.context.sku}`;
     if (!route) return notFound(visit);
     if (!route.anonymous && !shop.session) return askForLogin(visit, "Please log in", "Your tickets belong to your account.");
     element("view").replaceChildren(copy("loading").root);
-    return route.view(visit, route.pattern.exec(location.hash)[1]);
+    return route.view(visit, ...route.pattern.exec(location.hash).slice(1));
   });
   return visit;
 }
@@ -146,14 +152,20 @@ async function start() {
   const settings = await (await fetch(new URL("settings.json", import.meta.url))).json();
   const login = new Login(settings);
   const session = await login.session().catch(loginFailed);
-  const shop = { settings, login, session, api: new Api(session) };
+  const api = new Api(session);
+  const intentions = new Intentions();
+  await intentions.start(api, session?.customer ?? "");
+  const shop = { settings, login, session, api, intentions };
+  shop.showNotices = () => showNotices(element("intentions"), intentions);
+  shop.reopen = (options) => {
+    visit.end();
+    visit = open(shop, options);
+  };
+  intentions.addEventListener("change", shop.showNotices);
   showAccount(shop);
   warnOfSimulatedPayments(shop).catch(reportError);
   let visit = open(shop, { moveFocus: false });
-  addEventListener("hashchange", () => {
-    visit.end();
-    visit = open(shop, { moveFocus: true });
-  });
+  addEventListener("hashchange", () => shop.reopen({ moveFocus: true }));
 }
 
 start().catch((error) => {

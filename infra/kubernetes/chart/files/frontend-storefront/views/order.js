@@ -1,5 +1,5 @@
 // One order as it changes: its payment, the bank's confirmation, its emails, and cancelling it.
-import { copy, paint, say, setText } from "../dom.js";
+import { fill, paint, say, setText } from "../dom.js";
 import { moment, money, status } from "../format.js";
 import { showItems } from "./items.js";
 
@@ -7,23 +7,21 @@ const FIRST_POLL_MS = 300;
 const SLOWEST_POLL_MS = 4_000;
 const SLOW_PAYMENT_MS = 5_000;
 
+// An order does not know what became of its money. The steps say that, from the payment.
 const CANCELLED = {
-  customer_request: ["Your order is cancelled", "Anything that you have paid goes back to your card."],
-  staff_request: ["We have cancelled your order", "Anything that you have paid goes back to your card."],
+  customer_request: ["Your order is cancelled", "You asked us to cancel it."],
+  staff_request: ["We have cancelled your order", "Its tickets are no longer valid."],
   payment_declined: ["Your payment was declined", "You were not charged. Please try another card."],
   payment_rejected: ["We could not process your payment", "You were not charged, and your bank has not declined anything."],
-  refunded: ["Your order is cancelled", "Its payment was refunded in full."],
+  refunded: ["Your order is cancelled", "We cancelled it when we refunded its payment."],
   charged_back: ["Your order is cancelled", "Your bank has reversed its payment."],
-  provider_unavailable: ["We could not reach your bank", "Your order is cancelled at no cost. Please try again later."],
-  expired: ["Your order has expired", "It was not paid in time. Anything that was charged goes back to your card."],
+  provider_unavailable: ["We could not reach your bank", "Your order is cancelled. Please try again later."],
+  expired: ["Your order has expired", "It was not paid in time."],
 };
-const PAYMENT_OF_CANCELLED = {
-  declined: ["Declined", "bad"],
-  voided: ["Cancelled at no cost", "good"],
-  refunded: ["Refunded", "good"],
-  captured: ["Refund pending", "wait"],
-  refunding: ["Refund pending", "wait"],
-};
+const UNREAD = { undefined: ["Checking…", "wait"], null: ["Not available now", "quiet"] };
+const NOT_DECLINED = { expired: ["No card was tried", "quiet"], rejected: ["Not processed", "bad"] };
+// Without an address: staff may have sent an email to a corrected one, which the API does not show.
+const DELIVERY = { waiting: ["Not sent yet", "wait"], sent: ["Sent", "good"], failed: ["Could not be delivered", "bad"] };
 const EMAILS = {
   order_confirmed: "Confirmation email",
   order_cancelled: "Cancellation email",
@@ -34,23 +32,22 @@ const EMAILS = {
 
 export async function order(visit, id) {
   const { api } = visit;
-  const known = { order: await visit.load((options) => api.order(id, options)), payments: [], notifications: [] };
+  // Its `payments` and `notifications` are undefined until they are read, and null while their service is down.
+  const known = { order: await visit.load((options) => api.order(id, options)) };
   const parts = visit.show("order", "Your order");
   const openedAt = Date.now();
   let pollMs = FIRST_POLL_MS;
 
-  // A part that is null did not arrive, and a response can be overtaken by a cancellation: keep what is known.
   function update(found) {
     const before = JSON.stringify(known);
-    if (known.order.status !== "cancelled") known.order = found.order;
-    known.payments = found.payments ?? known.payments;
-    known.notifications = found.notifications ?? known.notifications;
+    // A response can be overtaken by a cancellation.
+    Object.assign(known, found, known.order.status === "cancelled" && { order: known.order });
     pollMs = JSON.stringify(known) === before ? Math.min(SLOWEST_POLL_MS, pollMs * 1.5) : FIRST_POLL_MS;
     render(parts, known, Date.now() - openedAt > SLOW_PAYMENT_MS);
   }
 
   showTicket(visit, parts, known.order);
-  offerCancellation(visit, parts, async () => update({ order: await visit.load((options) => api.cancel(id, options)) }));
+  offerCancellation(visit, parts, known.order.id, (order) => update({ order }));
   if (visit.settings.environment === "development") linkInbox(parts.inbox, known.order.email);
   update(known);
 
@@ -71,21 +68,25 @@ function showTicket(visit, parts, { id, items, total_cents, currency, created_at
   parts.again.href = `#/checkout/${items[0].sku}`;
 }
 
-function offerCancellation(visit, { cancel, dialog, heading }, send) {
+function offerCancellation(visit, { cancel, dialog, heading, error }, id, onCancelled) {
   cancel.onclick = () => {
     if (cancel.ariaDisabled === "true") return;
     dialog.returnValue = "";
     dialog.showModal();
   };
   dialog.onclose = () => {
-    if (dialog.returnValue !== "cancel") return;
-    cancel.ariaDisabled = "true";
-    setText(cancel, "Cancelling…");
-    visit.run(async () => {
-      await send();
-      heading.focus();
-    });
+    if (dialog.returnValue === "cancel") visit.run(() => visit.intentions.cancel(id));
   };
+  visit.follow(() => {
+    const { state, order, error: rejection } = visit.intentions.all.get(id) ?? {};
+    if (state === "done" && cancel.ariaDisabled === "true") {
+      onCancelled(order);
+      heading.focus();
+    }
+    cancel.ariaDisabled = String(state === "sending");
+    setText(cancel, state === "sending" ? "Cancelling…" : "Cancel order");
+    say(error, state === "rejected" ? `We could not cancel your order: ${rejection.problem.detail ?? rejection.status}.` : "");
+  });
 }
 
 function render(parts, known, slow) {
@@ -101,10 +102,7 @@ function render(parts, known, slow) {
   parts.cancel.hidden = order.status === "cancelled";
   parts.again.hidden = order.status !== "cancelled";
 
-  const wanted = steps(known);
-  while (parts.steps.childElementCount > wanted.length) parts.steps.lastElementChild.remove();
-  wanted.forEach(([name, state, tone], at) => {
-    const step = parts.steps.children[at] ?? parts.steps.appendChild(copy("step").root);
+  fill(parts.steps, "step", steps(known), (step, [name, state, tone]) => {
     step.dataset.tone = tone;
     setText(step.firstElementChild, name);
     setText(step.lastElementChild, state);
@@ -113,7 +111,7 @@ function render(parts, known, slow) {
 
 function headline({ status, action, reason, expires_at }, slow) {
   if (status === "confirmed") return ["Your tickets are booked", "Thank you for your order. Enjoy the show!"];
-  if (status === "cancelled") return CANCELLED[reason] ?? CANCELLED.customer_request;
+  if (status === "cancelled") return CANCELLED[reason] ?? ["Your order is cancelled", ""];
   const held = `Your tickets are reserved until ${new Date(expires_at).toLocaleTimeString([], { timeStyle: "short" })}.`;
   if (action) return ["Your bank asks you to confirm", `${held} This page updates when you have confirmed the payment.`];
   const advice = slow ? "This takes longer than usual. Please do not order again: we will email you the result." : "";
@@ -122,27 +120,47 @@ function headline({ status, action, reason, expires_at }, slow) {
 
 /** Each as [name, state, tone]. */
 function steps({ order, payments, notifications }) {
-  const emails = Object.entries(EMAILS).flatMap(([kind, name]) => {
-    const email = notifications.find((one) => one.kind === kind);
-    if (email?.status === "sent") return [[name, `Sent to ${order.email}`, "good"]];
-    if (email?.status === "failed") return [[name, `Could not be delivered to ${order.email}`, "bad"]];
-    return email || kind === `order_${order.status}` ? [[name, `Will be sent to ${order.email}`, "wait"]] : [];
-  });
   return [
-    ["Order", "Received", "good"],
-    ["Payment", ...payment(order, payments[0])],
-    ...(emails.length ? emails : [["Email", `Will be sent to ${order.email}`, "quiet"]]),
+    ["Order", `Received for ${order.email}`, "good"],
+    ["Payment", ...payment(order, payments)],
+    ...(payments?.flatMap(refunds) ?? []),
+    ...emails(order, notifications),
   ];
 }
 
-function payment(order, found) {
-  if (order.status === "confirmed") return ["Paid", "good"];
+function payment(order, payments) {
   if (order.status === "pending") return [order.action ? "Waiting for your confirmation" : "In progress", "wait"];
-  if (order.reason === "payment_declined") return PAYMENT_OF_CANCELLED.declined;
-  if (order.reason === "payment_rejected") return ["Not processed", "bad"];
-  if (found?.status === "refunded" && found.charged_back_cents) return ["Reversed by your bank", "quiet"];
-  if (found?.owed_cents) return [`Refund failed: we owe you ${money(found.owed_cents, found.currency)}`, "bad"];
-  return PAYMENT_OF_CANCELLED[found?.status] ?? ["Being cancelled", "wait"];
+  if (order.status === "confirmed") return [payments === null ? "Paid. Refunds, if any, are not available now" : "Paid", "good"];
+  if (!payments) return UNREAD[payments];
+  const [found] = payments;
+  if (!found) return ["None is recorded", "quiet"];
+  if (found.status === "declined") return NOT_DECLINED[found.reason] ?? ["Declined", "bad"];
+  if (found.status === "voided") return ["Cancelled at no cost", "good"];
+  return ["pending", "voiding"].includes(found.status) ? ["Being cancelled", "wait"] : ["Paid", "good"];
+}
+
+// One step for each way in which money has gone back, and one for what has not.
+function refunds({ status, amount_cents, currency, external_cents, charged_back_cents, repaid_cents, owed_cents }) {
+  const rest = amount_cents - charged_back_cents - repaid_cents;
+  const ways = [
+    [status === "refunded" ? rest : external_cents, "Refunded to your card", "good"],
+    [charged_back_cents, "Reversed by your bank", "good"],
+    // After a chargeback, `repaid_cents` may be no more than a difference in exchange rates.
+    [charged_back_cents ? 0 : repaid_cents, "Repaid directly, not to your card", "good"],
+    [owed_cents, "Failed, so we still owe you this", "bad"],
+    [status === "refunding" && rest - external_cents - owed_cents, "Pending", "wait"],
+  ];
+  return ways.filter(([cents]) => cents > 0).map(([cents, ...state]) => [`Refund of ${money(cents, currency)}`, ...state]);
+}
+
+function emails(order, notifications) {
+  if (order.status === "pending") return [["Email", "Follows the payment", "quiet"]];
+  if (!notifications) return [["Emails", ...UNREAD[notifications]]];
+  return Object.entries(EMAILS).flatMap(([kind, name]) => {
+    const states = notifications.filter((one) => one.kind === kind).map(({ status }) => status);
+    if (!states.length && kind === `order_${order.status}`) states.push("waiting");
+    return states.map((state) => [name, ...DELIVERY[state]]);
+  });
 }
 
 // The API has an email's status, not its text. In development the simulated mail server has that.

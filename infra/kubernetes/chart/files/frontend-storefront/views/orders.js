@@ -7,6 +7,9 @@ import { showPages } from "./pages.js";
 const POLL_MS = 2_000;
 
 export function orders(visit) {
+  const countDone = () => [...visit.intentions.all.values()].filter(({ state }) => state === "done").length;
+  const before = countDone();
+  visit.follow(() => countDone() > before && visit.reopen({ moveFocus: false }));
   const read = (cursor, options) => visit.api.orders(cursor, options);
   return showPages(visit, visit.show("orders", "My orders"), read, (page) => page.orders.map((one) => row(visit, one)));
 }
