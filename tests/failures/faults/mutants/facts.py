@@ -18,6 +18,7 @@ CONTRACTS: tuple[Contract, ...] = (ORDER, PAYMENT, NOTIFICATION)
 IDENTITY = "subject"  # an event about another order is another event: no field of this one
 SETTING = "ttl_seconds"  # `verify` does not know the services' settings, so any value may be right
 REFERENCE = "reference"  # the shop gives none
+UNSTORED = ("was_paid", "settles_debt")  # they choose an email, and invariant 16 has no column to compare them with
 
 # What makes a customer's order come to each event. A new event needs a line here.
 SCENARIOS: Mapping[str, Scenario] = {
@@ -71,7 +72,7 @@ def mutants() -> list[Mutant]:
 
 
 def _fields(event: type[Event]) -> list[str]:
-    return [field for field in event.model_fields if field not in (IDENTITY, SETTING, REFERENCE)]
+    return [field for field in event.model_fields if field not in (IDENTITY, SETTING, REFERENCE, *UNSTORED)]
 
 
 def _left_out(contract: Contract, event: type[Event]) -> Mutant:
