@@ -108,11 +108,15 @@ class Result:
         return "; ".join(part for part in (self.remark, gaps) if part)
 
     @property
-    def lines(self) -> Iterator[str]:
+    def _summary(self) -> str:
         wording = self.wording or Wording(self.name)
         counts = ", ".join(f"{count:,} {wording.labels.get(what, what)}" for what, count in self.counts.items())
         remark = f" ({self._remark})" if self._remark and counts else self._remark
-        yield f"{MARKS[self.status]:4} {self.number:>2}  {wording.guarantee}: {counts}{remark}"
+        return f"{wording.guarantee}: {counts}{remark}"
+
+    @property
+    def lines(self) -> Iterator[str]:
+        yield f"{MARKS[self.status]:4} {self.number:>2}  {self._summary}"
         for message, names in self.findings.items():
             yield f"{INDENT}{message}:"
             yield from (f"{INDENT}  {name}" for name in names[:NAMES_SHOWN])
@@ -130,6 +134,7 @@ class Result:
             "unchecked": sorted(self.unchecked),
             "counts": self.counts,
             "remark": self._remark,
+            **({"warning": self._summary} if self.status == "warning" else {}),
             "findings": [{"words": message, "names": names} for message, names in self.findings.items()],
         }
 
