@@ -18,6 +18,8 @@ Row = Mapping[str, Any]
 Rows = list[tuple[str, Row]]  # pairs of a service and a row
 
 FIRST_ID = UUID(int=0)
+# An SQL condition: this outbox row is the first event of a saga. Quicksand's built-in erasure saga does not count.
+STARTS = "causation_id IS NULL AND sequence = 1 AND type <> 'erasure.requested.v1'"
 # A parked (dead-lettered) event has a row in the inbox, although it was not handled.
 DELIVERIES = f"""
     SELECT subject, id, type, seen, {IS_WEBHOOK} AS webhook, extract(epoch FROM handled_at)::float8 AS at,

@@ -14,6 +14,7 @@ from uuid import UUID
 from quicksand.base.services import DECLARED, EXTERNAL, SERVICES
 from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import newest_events
+from quicksand.clients.sagas import STARTS
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.snapshot import SLOW_SECONDS, Lane
 
@@ -22,8 +23,6 @@ LATE_SECONDS = 1.0
 RATE_SECONDS = 10.0
 KEPT_SECONDS = 86400.0  # older events are not read
 OVERDUE_SECONDS = 600.0  # older unhandled events are not counted as overdue: they may predate their subscriber
-# An SQL condition: this outbox row is the first event of a saga. Quicksand's built-in erasure saga does not count.
-STARTS = "causation_id IS NULL AND sequence = 1 AND type <> 'erasure.requested.v1'"
 EVENTS = f"""
     SELECT id, extract(epoch FROM created_at)::float8, shard, type, subject, {STARTS}
     FROM {newest_events("$2::int")} AS newest WHERE created_at >= to_timestamp($1) ORDER BY created_at DESC
@@ -70,13 +69,14 @@ class LanePoller:
         oldest, slow = (time.time() - seconds for seconds in (OVERDUE_SECONDS, SLOW_SECONDS))
         for publisher in SERVICES:
             rows = await self._databases.ask(publisher, EVENTS, time.time() - KEPT_SECONDS, self._limits[publisher])
-            events, full = [Event(*row) for row in rows], len(rows) == self._limits[publisher]
-            starts.append(self._lane(publisher, [event for event in events if event.starts], full=full))
+            events = [Event(*row) for row in rows]
+            since = events[-1].at if len(events) == self._limits[publisher] else 0.0
+            starts.append(self._lane(publisher, [event for event in events if event.starts], since=since))
             shards |= {event.subject: event.shard for event in events[:MIN_EVENTS]}
             has_backlog = False
             for subscriber, subscribed in self._by_subscriber(publisher, events).items():
                 name, late = f"{publisher}>{subscriber}", await self._late_events(subscriber, subscribed)
-                lanes[name] = self._lane(name, subscribed, late, full=full)
+                lanes[name] = self._lane(name, subscribed, late, since=since)
                 delayed |= {event.subject for event in late}
                 overdue |= {event.subject for event in late if oldest < event.at < slow}
                 has_backlog = has_backlog or 2 * len(late) > len(subscribed) > MIN_EVENTS // 4
@@ -110,18 +110,19 @@ class LanePoller:
             rows = await self._databases.ask(subscriber, RECEIVED, [*shards], publisher)
             events = [Event(id_, at, shards[key], type_, key, starts=False) for id_, at, type_, key in rows]
             name = f"{publisher}>{subscriber}"
-            lanes[name] = self._lane(name, events, full=len(events) > MIN_EVENTS // 4)
+            lanes[name] = self._lane(name, events, since=events[-1].at if len(events) > MIN_EVENTS // 4 else 0.0)
         return lanes
 
-    def _lane(self, name: str, events: Sequence[Event], late: Iterable[Event] = (), *, full: bool) -> Lane:
-        """Summarize `events`, which are sorted newest first. `full` means that the query has hit its limit."""
+    def _lane(self, name: str, events: Sequence[Event], late: Iterable[Event] = (), *, since: float) -> Lane:
+        """Summarize `events`, which are sorted newest first. Those before the UNIX time `since` were not read."""
         now, previous = time.time(), self._newest[name]
+        window = min(RATE_SECONDS, max(now - since, 0.1))
         if events:
             self._newest[name] = max(previous, events[0].at)
         return Lane(
             by_partition((event.shard, 1) for event in late),
             by_partition((event.shard, 1) for event in events if event.at > previous),
-            _rate([event.at for event in events if event.at >= now - RATE_SECONDS], now, full=full),
+            sum(event.at >= now - RATE_SECONDS for event in events) / window,
         )
 
 
@@ -137,9 +138,3 @@ def by_partition(numbers: Iterable[tuple[int, int]]) -> list[int]:
         found += [0] * (shard + 1 - len(found))
         found[shard] += number
     return found
-
-
-def _rate(events: list[float], now: float, *, full: bool) -> float:
-    """Return events per second. If the query has hit its limit (`full`), the window begins at the oldest event."""
-    seconds = now - events[-1] if full and events else RATE_SECONDS
-    return len(events) / min(RATE_SECONDS, max(seconds, 0.1))

@@ -18,9 +18,9 @@ from quicksand.base.errors import StackError
 from quicksand.base.services import SERVICES
 from quicksand.clients.broker import subscriptions
 from quicksand.clients.database import CREATED_EVENTS, created_in
-from quicksand.clients.sagas import read
+from quicksand.clients.sagas import STARTS, read
 from quicksand.control_room.databases import Databases
-from quicksand.control_room.lanes import KEPT_SECONDS, STARTS, LanePoller, least_id
+from quicksand.control_room.lanes import KEPT_SECONDS, LanePoller, least_id
 from quicksand.control_room.snapshot import SLOW_SECONDS, Flow, Subject
 from quicksand.control_room.waterfall import unversioned
 from quicksand.load.script import script

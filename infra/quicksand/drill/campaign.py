@@ -12,13 +12,14 @@ from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
 from quicksand.clients.history import record_fault
 from quicksand.drill import results
+from quicksand.drill.aftermath import follow
 from quicksand.drill.declared import Drill
 from quicksand.drill.extension import extension
 from quicksand.drill.faults import Fault, gateway, is_all_ready
 from quicksand.drill.monitor import POLL_SECONDS, Labels, Monitor, alert_name, seconds_until
-from quicksand.drill.progress import ENDED, INJECTING, Kind, Reporter, Step, terminal_reporter
+from quicksand.drill.progress import ENDED, INJECTING, Kind, Outcomes, Reporter, Step, terminal_reporter
 from quicksand.drill.recovery import Recovery, longest_pause
-from quicksand.drill.results import Result, after, check_completion, check_minimum
+from quicksand.drill.results import Result, after, check_completion, check_minimum, tally
 from quicksand.load.plan import Plan
 from quicksand.load.record import TOLD
 from quicksand.load.target import Target
@@ -162,9 +163,11 @@ class Campaign:
         await self._push_phase(drill, "recovering")
 
         result.recovery = max(takeover, await recovery.since(result.fault_ended_at, injected_at))
+        result.outcomes, last_steps = await follow(self._target.stack, result.started_at, result.fault_ended_at)
+        result.recovery = max(result.recovery, last_steps)
         gap = longest_pause(recovery.accepted, result.started_at)
         message = f"recovered {after(result.recovery)}; the longest gap in accepted {PROJECT.subjects} was {gap:.1f} s"
-        self._report(drill.name, "recovered", message, result.recovery)
+        self._report(drill.name, "recovered", f"{message}; {tally(result.outcomes)}", result.recovery, result.outcomes)
         if not self._interactive:
             result.service_levels = await self._service_levels(drill, result, recovery)
         result.finished_at = time.time()
@@ -240,5 +243,5 @@ class Campaign:
         metrics = registry(phase, result.durations(drill) if result else {}, passed=passed)
         await asyncio.to_thread(publish, gateway(self._target.stack), drill.name, metrics)
 
-    def _report(self, drill: str, kind: Kind, message: str, seconds: float | None = None) -> None:
-        self._reporter(Step(drill, kind, message, None if seconds == inf else seconds))
+    def _report(self, drill: str, kind: Kind, message: str, seconds: float = inf, outcomes: Outcomes = None) -> None:
+        self._reporter(Step(drill, kind, message, None if seconds == inf else seconds, outcomes))

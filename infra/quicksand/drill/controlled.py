@@ -23,6 +23,7 @@ from threading import Thread
 from quicksand.clients.command import Parser, sentences
 from quicksand.clients.history import record_fault
 from quicksand.clients.polling import polls
+from quicksand.drill import aftermath
 from quicksand.drill.campaign import Campaign
 from quicksand.drill.declared import Drill, chosen
 from quicksand.drill.extension import extension
@@ -85,7 +86,7 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
     await _wait_until_ready(target.stack, name)
     async with recovery.watching():
         record_fault(history, name)
-        ended = time.time()
+        started = ended = time.time()
         print_json(Step(name, "fault in", f"{INJECTING}: {fault}"))
         async with journal.at_work(name, fault):
             injected = time.time()
@@ -95,7 +96,9 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
                 ended = time.time()
         print_json(Step(name, "fault out", ENDED))
         seconds = await recovery.since(ended, injected)
-        print_json(Step(name, "recovered", f"recovered {after(seconds)}", None if seconds == inf else seconds))
+        outcomes, last_steps = await aftermath.follow(target.stack, started, ended)
+        seconds = max(seconds, last_steps)
+        print_json(Step(name, "recovered", after(seconds), None if seconds == inf else seconds, outcomes))
 
 
 async def _wait_until_ready(stack: Stack, name: str) -> None:

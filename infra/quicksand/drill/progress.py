@@ -9,6 +9,7 @@ from typing import Literal
 Kind = Literal[
     "load on", "waiting", "fault in", "symptom", "alerts", "doctor", "fault out", "recovered", "alerts ended"
 ]
+Outcomes = dict[str, int] | None  # the number of sagas by outcome, if known
 INJECTING, ENDED = "injecting the fault", "the fault has ended"
 
 
@@ -20,6 +21,7 @@ class Step:
     what: Kind
     words: str
     seconds: float | None = None
+    outcomes: Outcomes = None  # only with the step `recovered`
     at: float = field(default_factory=time.time)  # UNIX time
 
 

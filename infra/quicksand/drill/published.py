@@ -21,6 +21,7 @@ class Measurement(BaseModel):
     alerts: float
     recovery: float
     run: str
+    outcomes: dict[str, int] | None = None  # the number of sagas by outcome
 
 
 _STORED = TypeAdapter(dict[str, Measurement])
@@ -43,7 +44,7 @@ def update(run: Path) -> list[str]:
         result = recorded[drill.name]
         if all(check.ok for check in result.checks(drill)):
             seconds = {name: round(getattr(result, name), 1) for name in ("symptom", "alerts", "recovery")}
-            stored[drill.name] = Measurement(**seconds, run=describe(run))
+            stored[drill.name] = Measurement(**seconds, run=describe(run), outcomes=result.outcomes)
         else:
             failed.append(drill.name)
     FILE.parent.mkdir(parents=True, exist_ok=True)

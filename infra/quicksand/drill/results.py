@@ -32,6 +32,7 @@ class Result(BaseModel):
     # From the fault's end. If other components take over (`Drill.stand_in`), this is the longer of that time and the
     # takeover time from the fault's start.
     recovery: float = inf
+    outcomes: dict[str, int] | None = None  # of the sagas that began from the fault's start until the recovery
     missing_alerts: Sequence[str] = ()
     diagnosis: Sequence[Finding] = ()  # the findings of `quicksand doctor`, just before the fault was undone
     service_levels: Sequence[Check] = ()  # the checks of the drill's fields `completes` and `minimum`
@@ -73,6 +74,12 @@ def after(seconds: float) -> str:
     return "never" if seconds == inf else f"after {seconds:.1f} s"
 
 
+def tally(outcomes: Mapping[str, int] | None) -> str:
+    """Format the outcomes of a drill's sagas, as in "12 confirmed, 3 cancelled (expired)"."""
+    counts = ", ".join(f"{number:,} {outcome}" for outcome, number in (outcomes or {}).items())
+    return f"{PROJECT.subjects} during the drill: {'unknown' if outcomes is None else counts or 'none'}"
+
+
 def table(drills: Sequence[Drill], results: Mapping[str, Result], unfinished: Collection[str] = ()) -> Iterator[str]:
     """Yield the lines of a summary for the terminal. `unfinished` names the drills that were cut short."""
     rows = [("DRILL", "SYMPTOM", "ALERTS", "ENDED", "RECOVERED")]
@@ -85,6 +92,7 @@ def table(drills: Sequence[Drill], results: Mapping[str, Result], unfinished: Co
             alerts = (fired, resolved) if drill.alerts else ("-", "-")
             rows.append((drill.name, symptom, *alerts, recovery))
     yield from (f"{name:<22}" + "".join(f"{cell:>15}" for cell in cells) for name, *cells in rows)
+    yield from (f"{name}: {tally(result.outcomes)}" for name, result in results.items())
     yield from (f"{check.name}: {check.found}" for result in results.values() for check in result.service_levels)
 
 

@@ -2,7 +2,7 @@ title: The broker closes all connections
 pattern: Transactional outbox
 question: Is an event lost while the broker is unreachable?
 button: Close RabbitMQ
-seen: $Subjects are accepted, and wait at the $ENTRY service.
+seen: $Subjects are accepted, and wait at the $ENTRY service. Later ones may be shed.
 fault: {closed: rabbitmq}
 symptom:
   query: max(outbox_oldest_age_seconds) > 5

@@ -2,7 +2,7 @@ title: The broker is down
 pattern: Transactional outbox
 question: Is an event lost that cannot be published?
 button: Stop RabbitMQ
-seen: $Subjects are accepted, and wait at the $ENTRY service.
+seen: $Subjects are accepted, and wait at the $ENTRY service. Later ones may be shed.
 fault: {action: stop, targets: [rabbitmq]}
 symptom:
   query: max(outbox_oldest_age_seconds) > 5
