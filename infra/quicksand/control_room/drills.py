@@ -34,6 +34,7 @@ class Run:
     curve: list[Point] = field(default_factory=list)
     alerts: dict[str, float] = field(default_factory=dict)  # alert name -> UNIX time at which it was first seen firing
     alerts_ended: float | None = None
+    repairing: bool = False  # a viewer has asked for the repair
     over: bool = False
     verdict: VerifyResult | None = None
     refusal: str = ""  # why the drill could not run

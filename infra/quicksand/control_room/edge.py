@@ -14,7 +14,7 @@ PATH = "/;csv;norefresh"
 NOT_INSTANCES = ("FRONTEND", "BACKEND", "any")  # rows with totals, and the fallback server on Kubernetes
 RATE_SECONDS = 5.0  # the window over which the request rate is averaged
 # The state of an instance that is not up, keyed by the result of HAProxy's last health check: connection refused, a
-# timeout, or an error status.
+# timeout, or an error status. A frozen process times out, and so does one that is starting.
 STATES: dict[str, State] = {"L4CON": "gone", "L4TOUT": "silent", "L7TOUT": "silent", "L7STS": "waiting"}
 
 Row = dict[str, str]

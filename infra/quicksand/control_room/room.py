@@ -39,6 +39,7 @@ ROUTES_POLL_SECONDS = 2.0
 RECENT_POLLS = 20  # a drill's chart also shows this many polls from before the drill
 MAX_RECORDED = 20_000  # sagas per client history; limited because a container keeps that file in memory (tmpfs)
 DRILL = "The drill"
+VIOLATED = "InvariantViolated"  # the alert that any run of `verify` raises
 MIN_DRILL_RATE = 4  # sagas per second: a drill shows nothing without traffic
 
 
@@ -66,6 +67,7 @@ class Room:
         self._updated = asyncio.Condition()
         self._latest = b""
         self._verdict = VerifyResult()
+        self._fault_at = 0.0  # the UNIX time of the last known injection
         self._checking = False
         self._recovering = False
         self._run: Run | None = None
@@ -169,6 +171,8 @@ class Room:
                 self._run = None
             else:
                 await self.drills.repair()
+                if self._run:
+                    self._run.repairing = True
 
     def start_verify(self) -> None:
         """Start `verify` in the background. Raises `StackError` during a drill or another check."""
@@ -337,10 +341,18 @@ class Room:
             },
             "run": run and {**asdict(run), "busy": self._is_busy},
             "interrupted": interrupted and asdict(interrupted),
-            "books": {**asdict(self._verdict), "checking": self._checking},  # the last result of `verify`
+            "books": {**asdict(self._verdict), "checking": self._checking, "outdated": self._outdated(snapshot)},
             "failures": [] if snapshot.starting else self.failures.lasting,
             "running": sorted(self._links.running),
         }
+
+    def _outdated(self, snapshot: Seen) -> str:
+        """Return why the last result of `verify` may no longer apply, or "" if no reason is known."""
+        own = self._run and self._run.happened("fault in")
+        self._fault_at = max(self._fault_at, snapshot.figures.get("fault_at", 0), own["at"] if own else 0)
+        if any(alert.name == VIOLATED and alert.since > self._verdict.at for alert in snapshot.alerts):
+            return "a later run of verify has found a violation"
+        return "a fault was injected since" if self._fault_at > self._verdict.at else ""
 
     def _fault(self, snapshot: Seen) -> Fault | None:
         """Return the active drill's fault, if that fault `lasts` (stays active until it is undone).

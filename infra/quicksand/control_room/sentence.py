@@ -8,7 +8,7 @@ from quicksand.control_room.snapshot import SLOW_SECONDS, Outside, Seen, State
 
 MIN_BACKLOG = 5  # the headline mentions sagas in flight only above this number
 MAX_NAMED = 3  # the headline names at most this many components that are still starting
-ABSENT: dict[State, str] = {"gone": "is down", "silent": "hangs", "waiting": "is not ready"}
+ABSENT: dict[State, str] = {"gone": "is down", "silent": "does not respond", "waiting": "is not ready"}
 SUBJECTS = PROJECT.subjects  # the project's plural noun for its sagas, such as "bookings"
 
 
@@ -57,9 +57,9 @@ class Sentences:
             elif other in seen.simulators:
                 yield Sentence(f"{name.title()} cannot reach the {other}.", waiting(pending, "there"))
             elif other == "redis":
-                yield Sentence(f"{name.title()} cannot reach Redis.", "Its reads go to Postgres.")
+                yield Sentence(f"{name.title()} cannot reach Redis.", _progress(seen))
             else:
-                yield Sentence(f"{name.title()} cannot reach Postgres.", f"No accepted {PROJECT.subject} is lost.")
+                yield Sentence(f"{name.title()} cannot reach Postgres.", _progress(seen))
 
     def outages(self, seen: Seen) -> Iterator[Sentence]:
         """Yield a headline for each outage of the broker, a whole service or a simulator, the most important first."""
@@ -104,7 +104,7 @@ def service(seen: Seen, name: str) -> str:
 
 
 def server(found: Outside) -> str:
-    """Describe a server's problem, as in "hangs". Returns "" if it has none."""
+    """Describe a server's problem, as in "is down". Returns "" if it has none."""
     return ABSENT.get(found.state, found.trouble)
 
 
@@ -113,7 +113,7 @@ def waiting(number: int, where: str, what: str = "") -> str:
     one, many = (what, f"{what}s") if what else (PROJECT.subject, SUBJECTS)
     if number == 0:
         return f"No {one} is waiting."
-    return f"{number:,} {many} wait safely {where}." if number > 1 else f"1 {one} waits safely {where}."
+    return f"{number:,} {many} wait {where}." if number > 1 else f"1 {one} waits {where}."
 
 
 def _no_primary(seen: Seen) -> Iterator[Sentence]:
@@ -132,7 +132,7 @@ def _no_primary(seen: Seen) -> Iterator[Sentence]:
 
 def _cache(seen: Seen) -> Iterator[Sentence]:
     if problem := server(seen.redis):
-        yield Sentence(f"Redis {problem}.", f"Reads go to Postgres, and {SUBJECTS} continue.")
+        yield Sentence(f"Redis {problem}.", _progress(seen))
 
 
 def _redundancy(seen: Seen) -> Iterator[Sentence]:
@@ -141,19 +141,19 @@ def _redundancy(seen: Seen) -> Iterator[Sentence]:
         if node.state != "ready":
             leader = seen.leader
             does = "has taken over" if leader and leader.took_over else "is the primary"
-            rest = f"{leader.name} {does}, and {SUBJECTS} continue." if leader else ""
-            yield Sentence(f"{node.name} {ABSENT[node.state]}.", rest)
+            rest = f"{leader.name} {does}." if leader else ""
+            yield Sentence(f"{node.name} {ABSENT[node.state]}.", rest, _progress(seen))
     for name, instances in seen.services.items():
         for one in instances:
             if one.state != "ready":
-                yield Sentence(f"One instance of {name} {ABSENT[one.state]}.", "Another one takes its load.")
+                yield Sentence(f"One instance of {name} {ABSENT[one.state]}.", "Another one is ready.", _progress(seen))
 
 
 def _drill_fault(seen: Seen) -> Iterator[Sentence]:
     """Yield the title of the active drill's fault, as a fallback for faults that no health check detects."""
     if seen.fault:
         number = seen.flow.waiting
-        yield Sentence(f"{seen.fault.title}.", f"{number:,} {SUBJECTS} wait safely." if number > MIN_BACKLOG else "")
+        yield Sentence(f"{seen.fault.title}.", f"{number:,} {SUBJECTS} are waiting." if number > MIN_BACKLOG else "")
 
 
 def _external(seen: Seen) -> Iterator[Sentence]:
@@ -174,6 +174,15 @@ def _degraded(seen: Seen) -> Iterator[Sentence]:
         yield Sentence(slow, _latency(flow.seconds), degraded=True)
     elif seen.rejected:
         yield Sentence(f"New {SUBJECTS} are rejected.", "All components are up.", degraded=True)
+
+
+def _progress(seen: Seen) -> str:
+    """Say how sagas are doing, or return "" if none has been observed lately."""
+    if seen.rejected:
+        return f"New {SUBJECTS} are rejected."
+    if overdue := seen.flow.overdue:
+        return f"1 {PROJECT.subject} is delayed." if overdue == 1 else f"{overdue:,} {SUBJECTS} are delayed."
+    return "" if seen.flow.seconds is None else _latency(seen.flow.seconds)
 
 
 def _latency(seconds: float) -> str:

@@ -29,7 +29,8 @@ class VerifyResult:
     refusal: str = ""  # why `verify` could not run
     names: dict[int, str] = field(default_factory=dict)  # number -> name, for all invariants
     partial: dict[int, list[str]] = field(default_factory=dict)  # number -> the parts that were not checked
-    warnings: list[int] = field(default_factory=list)  # invariants that hold, but with a warning
+    warnings: dict[int, str] = field(default_factory=dict)  # number -> the line of `verify`, if that is a warning
+    notes: list[str] = field(default_factory=list)  # an outage during the check, and what else it could not see
 
 
 async def check(history: Path, failures: Failures) -> VerifyResult:
@@ -49,9 +50,10 @@ async def check(history: Path, failures: Failures) -> VerifyResult:
     unasked = [each["number"] for each in found if not each["checked"]]
     names = {each["number"]: each["name"] for each in found}
     partial = {each["number"]: each["unchecked"] for each in found if each["unchecked"]}
-    warnings = [each["number"] for each in found if each["status"] == "warning"]
+    warnings = {each["number"]: each["warning"] for each in found if "warning" in each}
+    notes = [note for note in (report["closed"], *report.get("unseen", ())) if note]
     return VerifyResult(
-        time.time(), report["seconds"], broken, unasked, names=names, partial=partial, warnings=warnings
+        time.time(), report["seconds"], broken, unasked, names=names, partial=partial, warnings=warnings, notes=notes
     )
 
 

@@ -1,6 +1,6 @@
 """The control room's status messages, which explain what each outage means for the shop's customers."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import ClassVar
 
 from quicksand.control_room.sentence import Sentence, Sentences, server, service, waiting
@@ -12,6 +12,13 @@ class ShopSentences(Sentences):
     invitation = "Place an order, and watch its events."
     called: ClassVar[Mapping[str, str]] = {"provider": "the card provider", "mailsink": "the mail server"}
 
+    def say(self, seen: Seen, broken_rules: Sequence[str] = ()) -> Sentence:
+        """Add to a problem's headline how many orders the shop has given up, because those no longer wait."""
+        found, number = super().say(seen, broken_rules), seen.flow.counts.get("given up")
+        if number and found.bad and not broken_rules:
+            return found._replace(soft=f"{number:,} cancelled unpaid in the last minute.")
+        return found
+
     def outages(self, seen: Seen) -> Iterator[Sentence]:
         """Yield a message per outage: first those that stop orders, then emails, then any other services."""
         flow = seen.flow
@@ -20,10 +27,9 @@ class ShopSentences(Sentences):
         if problem := server(seen.broker):
             yield Sentence(f"RabbitMQ {problem}.", waiting(flow.pending, "in Postgres"))
         if problem := service(seen, "payment"):
-            yield Sentence(f"Payment {problem}.", waiting(flow.queued("order>payment"), "in its queue"))
+            yield Sentence(f"Payment {problem}.", waiting(flow.pending, "for it"))
         if problem := server(seen.simulators["provider"]):
-            calls = sum(flow.todo.get(kind, 0) for kind in ("charge", "void", "refund"))
-            yield Sentence(f"The card provider {problem}.", waiting(calls, "at payment"))
+            yield Sentence(f"The card provider {problem}.", waiting(flow.pending, "for it"))
         if problem := service(seen, "notification"):
             yield Sentence(
                 f"Notification {problem}.", waiting(flow.queued("order>notification"), "in its queue", "email")

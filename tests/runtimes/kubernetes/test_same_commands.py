@@ -75,6 +75,6 @@ async def test_the_control_room_freezes_every_pod_of_a_service(stack, tmp_path):
     async with chromium(tmp_path) as page, Room.opened(page, stack.url("edge")) as room:
         await room.order()
         await room.play("payment-frozen")
-        await room.says(r"^Payment (hangs|is down)\.")
+        await room.says(r"^Payment (does not respond|is down)\.")
         await room.repair()
         await room.ends_well()

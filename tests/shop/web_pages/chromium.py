@@ -61,7 +61,7 @@ class Page:
     async def click(self, selector: str) -> None:
         """Click it, once it is there and can be clicked."""
         element = f"document.querySelector({json.dumps(selector)})"
-        await self.until(f"{element} && !{element}.disabled")
+        await self.until(f"{element} && !{element}.disabled && {element}.ariaDisabled !== 'true'")
         await self.run(f"{element}.dispatchEvent(new MouseEvent('click', {{bubbles: true, cancelable: true}}))")
 
     async def click_at(self, x: float, y: float, times: int) -> None:

@@ -67,7 +67,7 @@ async def test_payment_is_stopped_and_nothing_is_lost(room: Room) -> None:
     await room.play("payment-gone")
     await room.says(r"^Payment is down")
     await camera.scene(7)
-    await room.says(r"^Payment is down\. \d\d+ orders wait safely in its queue")
+    await room.says(r"^Payment is down\. \d\d+ orders wait for it")
     await room.step("Alert: ")
     await camera.scene(2)
     for size in SIZES:
@@ -84,7 +84,7 @@ async def test_payment_is_stopped_and_nothing_is_lost(room: Room) -> None:
 
 async def test_the_broker_is_stopped_and_nothing_is_lost(room: Room) -> None:
     await room.play("broker-gone")
-    await room.says(r"^RabbitMQ is down\. \d\d+ orders wait safely in Postgres")
+    await room.says(r"^RabbitMQ is down\. \d\d+ orders wait in Postgres")
     await room.step("Alert: ")
     await Camera(room).picture("broker")
     await room.repair()

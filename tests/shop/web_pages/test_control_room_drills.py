@@ -42,6 +42,6 @@ async def test_a_part_is_broken_and_nothing_is_lost(room: Room, name: str) -> No
     part, fault = component_faults()[name]
     await room.harm(part, fault.action, one="-one-" in name)
     if fault.lasts:
-        await room.has_said("is down|hangs")
+        await room.has_said("is down|does not respond")
         await room.repair()
     await room.ends_well()

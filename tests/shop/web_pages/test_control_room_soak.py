@@ -75,4 +75,4 @@ async def test_memory_stays_flat_and_no_alert_fires(room: Room, room_stack: Nati
     assert (too_much, fired(prometheus, began)) == ({}, set())
     assert seen[-1]["server MB"] < MOST_SERVER_MB
     await room.page.click("#check")
-    await room.page.until("document.querySelector('#books h2').innerText.includes('all hold')", DRILL_SECONDS)
+    await room.page.until("document.querySelector('#books h2').innerText.includes(' hold ')", DRILL_SECONDS)

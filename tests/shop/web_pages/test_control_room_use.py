@@ -15,7 +15,7 @@ from web_pages.accessibility import violations
 from web_pages.chromium import chromium
 from web_pages.room import DESK, DRILL_SECONDS, WORKS, Room
 
-WAITING = r"^The card provider is down\. \d+ orders wait safely"
+WAITING = r"^The card provider is down\. \d+ orders wait"
 
 
 @pytest.mark.parametrize(("card", "said"), [("declined", "cancelled"), ("slow", "tries"), ("answer lost", "2 tries")])
@@ -69,12 +69,12 @@ async def test_links_lead_to_the_manual_and_the_code(room: Room) -> None:
 
 async def test_single_parts_are_broken_from_the_map(room: Room) -> None:
     await room.harm("notification", "freeze")
-    await room.says(r"^Notification hangs\. \d+ emails wait safely in its queue")
+    await room.says(r"^Notification does not respond\. \d+ emails wait in its queue")
     await room.repair()
     await room.ends_well()
 
     await room.harm("order", "stop", one=True)
-    await room.says(r"^One instance of order is down\. Another one takes its load")
+    await room.says(r"^One instance of order is down\. Another one is ready")
     await room.repair()
     await room.ends_well()
 
@@ -100,7 +100,7 @@ async def test_a_fault_ends_when_nobody_looks(
     room: Room, room_stack: NativeStack, session: aiohttp.ClientSession
 ) -> None:
     await room.harm("provider", "freeze")
-    await room.says("^The card provider hangs")
+    await room.says("^The card provider does not respond")
     await room.page.open("about:blank")
     async with session.get(
         f"{room_stack.url('provider')}/healthz", timeout=aiohttp.ClientTimeout(DRILL_SECONDS)
@@ -123,7 +123,7 @@ async def test_the_page_goes_on_when_the_stack_is_stopped_in_a_drill_and_started
     room: Room, room_stack: NativeStack
 ) -> None:
     await room.play("broker-closed")
-    await room.says(r"^RabbitMQ is unreachable\. \d+ orders wait safely")
+    await room.says(r"^RabbitMQ is unreachable\. \d+ orders wait")
     await room.page.run("window.same = true")
     await asyncio.to_thread(room_stack.down)
     await room.says("^The stack does not respond")
@@ -132,5 +132,5 @@ async def test_the_page_goes_on_when_the_stack_is_stopped_in_a_drill_and_started
     await room.says(WORKS)
     await room.order()
     await room.page.click("#check")
-    await room.page.until("document.querySelector('#books h2').innerText.includes('all hold')", DRILL_SECONDS)
+    await room.page.until("document.querySelector('#books h2').innerText.includes(' hold ')", DRILL_SECONDS)
     assert await room.page.run("window.same")

@@ -85,7 +85,7 @@ async def test_the_control_room_follows_an_order_and_a_drill(room: Room, keep: K
 
     await page.click("[data-rate='4']")
     await room.play("payment-gone")
-    await room.says(r"^Payment is down\. \d+ orders wait safely in its queue")
+    await room.says(r"^Payment is down\. \d+ orders wait for it")
     await look(page, keep, "drill")
     await room.repair()
     await room.ends_well()

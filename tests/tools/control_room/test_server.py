@@ -9,14 +9,16 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
+from uuid import uuid4
 
 import aiohttp
 import pytest
 from pydantic import TypeAdapter
 
 from quicksand.clients.prometheus import Prometheus
-from quicksand.control_room import edge, rules
+from quicksand.control_room import edge, lanes, rules
 from quicksand.control_room.drills import Run
 from quicksand.control_room.sentence import Sentences
 from quicksand.control_room.snapshot import Alert, Fault, Flow, Instance, Lane, Node, Outside, Seen
@@ -77,8 +79,8 @@ def queued(orders: int) -> Flow:
             well(alerts=[Alert(name, 0) for name in ("Parked", "Parked", "SloBurning", "SloBurning (lab)")]),
             "2 alerts are firing. All components are up.",
         ),
-        (well(services=gone("payment"), flow=queued(80)), "Payment is down. 80 orders wait safely in its queue."),
-        (well(services=gone("payment"), flow=queued(1)), "Payment is down. 1 order waits safely in its queue."),
+        (well(services=gone("payment"), flow=queued(80)), "Payment is down. 80 orders wait for it."),
+        (well(services=gone("payment"), flow=queued(1)), "Payment is down. 1 order waits for it."),
         (well(services=gone("payment"), broker=Outside("gone")), "RabbitMQ is down. No order is waiting."),
         (
             well(services=gone("payment"), broker=Outside("gone"), starting=True),
@@ -86,20 +88,20 @@ def queued(orders: int) -> Flow:
         ),
         (
             well(fault=Fault("Cut", [("order", "broker")]), flow=Flow(pending=9)),
-            "Order cannot reach RabbitMQ. 9 orders wait safely in Postgres.",
+            "Order cannot reach RabbitMQ. 9 orders wait in Postgres.",
         ),
         (well(fault=Fault("Somebody has locked a table")), "Somebody has locked a table."),
         (
             well(services={**well().services, "order": [Instance("order", "silent"), Instance("order-2", "ready")]}),
-            "One instance of order hangs. Another one takes its load.",
+            "One instance of order does not respond. Another one is ready. An order takes 0.2 s.",
         ),
         (
-            well(**simulated(provider=Outside("ready", "is down")), flow=Flow(todo={"charge": 1200})),
-            "The card provider is down. 1,200 orders wait safely at payment.",
+            well(**simulated(provider=Outside("ready", "is down")), flow=Flow(pending=1200)),
+            "The card provider is down. 1,200 orders wait for it.",
         ),
         (
             well(**simulated(mailsink=Outside("ready", "rejects emails")), flow=Flow(todo={"mail": 2}, lanes={})),
-            "The mail server rejects emails. 2 emails wait safely for it.",
+            "The mail server rejects emails. 2 emails wait for it.",
         ),
         (
             well(nodes=[Node("postgres-1", "gone"), Node("postgres-2", "ready")]),
@@ -107,9 +109,16 @@ def queued(orders: int) -> Flow:
         ),
         (
             well(nodes=[Node("postgres-1", "gone"), Node("postgres-2", "ready", leads=True, took_over=True)]),
-            "postgres-1 is down. postgres-2 has taken over, and orders continue.",
+            "postgres-1 is down. postgres-2 has taken over. An order takes 0.2 s.",
         ),
-        (well(redis=Outside("silent")), "Redis hangs. Reads go to Postgres, and orders continue."),
+        (well(redis=Outside("silent")), "Redis does not respond. An order takes 0.2 s."),
+        (well(redis=Outside("gone"), flow=Flow(overdue=9)), "Redis is down. 9 orders are delayed."),
+        (well(redis=Outside("gone"), rejected=True), "Redis is down. New orders are rejected."),
+        (well(redis=Outside("gone"), flow=Flow()), "Redis is down."),
+        (
+            well(**simulated(provider=Outside("gone")), flow=Flow(todo={"void": 60}, counts={"given up": 60})),
+            "The card provider is down. No order is waiting. 60 cancelled unpaid in the last minute.",
+        ),
     ],
 )
 def test_one_sentence_says_how_things_are(seen: Seen, said: str) -> None:
@@ -120,15 +129,15 @@ def test_one_sentence_says_how_things_are(seen: Seen, said: str) -> None:
     ("seen", "said"),
     [
         (well(flow=Flow()), "Everything works. Start an order, and watch its events travel."),
-        (well(services=gone("payment"), flow=queued(80)), "Payment is down. 80 events wait safely in its queues."),
+        (well(services=gone("payment"), flow=queued(80)), "Payment is down. 80 events wait in its queues."),
         (well(services=gone("payment")), "Payment is down. Its requests fail; its events are kept."),
         (
             well(**simulated(provider=Outside("silent")), flow=Flow(calls={"payment": 3})),
-            "The simulator provider hangs. 3 calls wait safely in Postgres.",
+            "The simulator provider does not respond. 3 calls wait in Postgres.",
         ),
         (
             well(external={"crm": Outside("gone")}, flow=Flow(lanes={"order>crm": Lane([1, 1], [])})),
-            "Crm is not connected. 2 messages wait safely for it.",
+            "Crm is not connected. 2 messages wait for it.",
         ),
         (
             well(services={}, nodes=[Node(name, "ready", leads=None) for name in ("postgres-1", "postgres-2")]),
@@ -157,6 +166,18 @@ def test_a_drill_shows_the_alerts_that_its_fault_has_caused_until_they_end() -> 
     assert (list(run.alerts), run.alerts_ended is None) == (["SagasInTimeBurning (lab)", "TargetDown"], True)
     run.record_alerts(others, [])
     assert run.alerts_ended
+
+
+async def test_one_event_after_a_pause_is_a_low_rate() -> None:
+    """The poll reads as many events as it may, but all except one are old."""
+    ages = [0.1, *[600] * (lanes.MIN_EVENTS - 1)]
+    rows = [(uuid4(), time.time() - age, 0, "order.placed.v1", uuid4(), True) for age in ages]
+
+    async def ask(service: str, query: str, *_: object) -> list[Any]:
+        return rows if (service, query) == ("order", lanes.EVENTS) else []
+
+    found, started = await lanes.LanePoller(SimpleNamespace(ask=ask)).look()
+    assert (found["order>payment"].rate, started.rate) == (0.1, 0.1)
 
 
 def test_every_drills_fault_can_be_read_from_the_journal() -> None:

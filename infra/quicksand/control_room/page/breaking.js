@@ -1,7 +1,7 @@
 // Lists the drills as buttons, each with the question that it answers, and shows the progress of the running one.
-import { isComplete } from "./books.js";
+import { caveats, judged } from "./books.js";
 import { curve } from "./curve.js";
-import { $, ask, make, show } from "./dom.js";
+import { $, ask, count, make, refuse, show } from "./dom.js";
 import { anchor, file, grafana, links, runbook } from "./links.js";
 import { capital, project, system } from "./system.js";
 import { explained } from "./terms.js";
@@ -12,7 +12,8 @@ const section = $("breaking");
 const [state, words, steps, outcome, more, list] = [make("small"), make("div"), make("ol", { class: "steps" }), make("div"), make("div"), make("div")];
 const title = make("h2", {}, ...explained("Drill"), " ", state);
 const chart = make("div");
-const repair = make("button", { type: "button", class: "button primary", id: "repair", click: () => ask("DELETE", "/room/drill").catch(() => null) }, "Repair now");
+const askForRepair = () => ask("DELETE", "/room/drill").catch((error) => refuse(refusal, `Not now: ${error.message}.`));
+const repair = make("button", { type: "button", class: "button primary", id: "repair", click: askForRepair }, "Repair now");
 const details = make("details", {}, make("summary", {}, "Timeline and explanation"), steps, more);
 const course = make("div", { class: "course", id: "course", tabindex: -1, hidden: true }, make("div", { class: "heading" }, title, repair), words, chart, outcome, details);
 const elsewhere = make("p", { class: "elsewhere" });
@@ -20,6 +21,7 @@ const refusal = make("p", { class: "refusal", role: "alert" });
 section.append(course, elsewhere, refusal, list);
 
 let mine = false; // this page has requested the next drill
+let awaited = false; // and has yet to show its result
 
 const seconds = (number) => `${number.toFixed(number < 10 ? 1 : 0)} s`;
 const listed = (items) => items.flatMap((item, place) => (place ? [", ", item] : [item]));
@@ -27,12 +29,12 @@ export const because = (cannot) => `Unavailable: ${cannot}.`;
 
 // Starts a drill, and returns whether it has begun. An error is shown in the element `why`.
 export async function play(name, why = refusal) {
-  why.textContent = "";
+  refuse(why, "");
   try {
     await ask("POST", `/room/drills/${name}`);
-    mine = true;
+    mine = awaited = true;
   } catch (error) {
-    why.textContent = `Not now: ${error.message}.`;
+    refuse(why, `Not now: ${error.message}.`);
   }
   return !why.textContent;
 }
@@ -60,7 +62,7 @@ function offered(offers, failed) {
 const fact = ({ facts }, kind) => facts.find(({ what }) => what === kind);
 
 function recovery({ seconds: after }, { measured }) {
-  if (after === null) return `${capital(system.subjects)} have not recovered their latency`;
+  if (after === null) return `${capital(system.subjects)} have not recovered`;
   return `Recovered in ${seconds(after)}${measured ? `; usually ${seconds(measured)}` : ""}`;
 }
 
@@ -75,7 +77,7 @@ function happened(run, drill) {
   const alerts = Object.keys(run.alerts);
   return [
     ...run.facts.map((each) => [each.at, said[each.what]?.(each)]),
-    [run.alerts[alerts[0]], alerts.length > 0 && ["Alert: ", ...listed(alerts.map(runbook))], "alert"],
+    ...[...Map.groupBy(alerts, (name) => run.alerts[name])].map(([at, names]) => [at, ["Alert: ", ...listed(names.map(runbook))], "alert"]),
     [run.alerts_ended, run.alerts_ended && [alerts.length > 1 ? "Alerts resolved" : "Alert resolved"], "ended"],
   ].filter(([, what]) => what).sort(([one], [other]) => one - other);
 }
@@ -98,12 +100,27 @@ function rows(run, drill, rules) {
   return [...past, ...(run.busy ? expected(run, drill, rules) : [])];
 }
 
-function verdict({ verdict: found, refusal: why }, rules) {
-  if (why || found?.refusal) return make("p", { class: "bad unjudged" }, why || found.refusal);
-  if (!found) return null;
-  const bad = Object.keys(found.broken).length;
-  if (bad) return make("p", { class: "bad verdict" }, `✕ ${bad} of ${rules} invariants ${bad > 1 ? "are" : "is"} violated.`);
-  return make("p", { class: "good verdict" }, isComplete(found) ? `✓ All ${rules} invariants hold.` : "✓ Every invariant holds as far as checked.");
+// Says what has become of the sagas that began during the drill.
+function outcomes({ outcomes: found }) {
+  const counts = Object.entries(found ?? {}).map(([outcome, number]) => `${count(number)} ${outcome}`).join(", ");
+  return make("p", { class: "outcomes" }, `${capital(system.subjects)} during the drill: `, make("b", {}, found ? counts || "none" : "unknown"), ".");
+}
+
+function verdict({ verdict: found, refusal: why }, rules, latest) {
+  if (why || found?.refusal) return [make("p", { class: "bad unjudged" }, why || found.refusal)];
+  if (!found) return [];
+  const outdated = latest.at > found.at ? "the invariants were verified again" : latest.outdated;
+  const [text, kind] = judged(found, rules);
+  return [make("p", { class: `verdict ${outdated && kind === "good" ? "soft" : kind}` }, `Invariants: ${text}.`), ...caveats(found, outdated)];
+}
+
+function phase(run, now) {
+  const began = fact(run, "fault in")?.at;
+  if (!run.busy) return "finished";
+  if (run.over) return "verifying…";
+  if (fact(run, "fault out")) return "recovering…";
+  if (run.repairing) return "repairing…";
+  return began ? `running for ${Math.max(0, Math.round(now - began))} s` : "starting";
 }
 
 // Summarizes a finished drill in one line.
@@ -122,17 +139,21 @@ function explanation({ action, file: path, pattern, holds }, over) {
   ];
 }
 
-function showCourse({ curve: points, ...run }, drill, rules, now) {
+function showCourse({ curve: points, ...run }, drill, rules, { now, books }) {
   const began = fact(run, "fault in")?.at;
   course.dataset.run = run.name;
-  show(state, !run.busy ? "finished" : began ? `running for ${Math.max(0, Math.round(now - began))} s` : "starting", (text) => text);
-  show(words, [run.name, run.busy], () => [make("p", { class: "question" }, drill.question), run.busy && make("p", { class: "soft" }, drill.seen)]);
+  show(state, phase(run, now), (text) => text);
+  show(words, [run.name, run.busy], () => [make("p", { class: "question" }, drill.question), run.busy && make("p", { class: "soft" }, `Expected: ${drill.seen}`)]);
   show(steps, [run, rules], () => rows(run, drill, rules));
-  show(outcome, [run, rules], () => [verdict(run, rules), briefly(run, drill)]);
+  show(outcome, [run, rules, books], () => [run.over && outcomes(fact(run, "recovered")), ...verdict(run, rules, books), briefly(run, drill)]);
   show(more, [run.name, run.busy], () => explanation(drill, !run.busy));
   if (run.busy || !course.classList.contains("over")) details.open = run.busy;
   course.classList.toggle("over", !run.busy);
-  repair.hidden = !run.busy || Boolean(fact(run, "fault out"));
+  const repaired = !run.busy || Boolean(fact(run, "fault out"));
+  if (repaired && document.activeElement === repair) course.focus({ preventScroll: true });
+  repair.hidden = repaired;
+  repair.ariaDisabled = run.repairing; // `disabled` would drop the focus
+  show(repair, run.repairing, (asked) => (asked ? "Repairing…" : "Repair now"));
   show(chart, [points.at(-1), run], () => curve(points, {
     broken: began, repaired: drill.lasts ? fact(run, "fault out")?.at : began, alert: Object.values(run.alerts)[0],
     over: run.over || !run.busy, symptom: drill.panel?.[0],
@@ -141,6 +162,10 @@ function showCourse({ curve: points, ...run }, drill, rules, now) {
     mine = false;
     course.focus({ preventScroll: true });
     scrollTo(0, 0); // the map shows it
+  }
+  if (awaited && !mine && !run.busy) {
+    awaited = false;
+    outcome.scrollIntoView({ block: "nearest" });
   }
 }
 
@@ -153,11 +178,11 @@ function otherFault({ drill, faults }, interrupted, named) {
   return faults.length > 0 ? ["Active faults from outside this page:", faults.join(", ")] : [];
 }
 
-export function showBreaking({ run, seen, now, failures, interrupted }, offers) {
+export function showBreaking({ run, seen, now, books, failures, interrupted }, offers) {
   const named = (name) => offers?.drills.find((each) => each.name === name);
   const drill = named(run?.name);
   course.hidden = !drill;
-  if (drill) showCourse(run, drill, Object.keys(offers.rules).length, now);
+  if (drill) showCourse(run, drill, Object.keys(offers.rules).length, { now, books });
   const notice = run?.busy ? [] : otherFault(seen, interrupted, named);
   show(elsewhere, notice, ([what, details]) => what && [make("b", {}, `${what} `), details]);
   list.hidden = Boolean(drill) && run.busy;

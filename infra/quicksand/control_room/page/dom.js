@@ -1,5 +1,6 @@
 // DOM helpers. Elements are built from text and attributes, never from HTML, so untrusted text cannot inject markup.
 const SVG = "http://www.w3.org/2000/svg";
+const REFUSAL_MS = 8000;
 
 export const $ = (id) => document.getElementById(id);
 
@@ -34,6 +35,14 @@ export function show(element, value, render) {
   if (element.shownKey === key) return;
   element.shownKey = key;
   element.replaceChildren(...[render(value)].flat().filter(Boolean));
+}
+
+// Shows why a click was rejected, in view. The reason is soon outdated, so it is removed again.
+export function refuse(element, why) {
+  element.textContent = why;
+  if (why) element.scrollIntoView({ block: "nearest" });
+  clearTimeout(element.timer);
+  element.timer = setTimeout(() => element.replaceChildren(), REFUSAL_MS);
 }
 
 export const count = (number) => number.toLocaleString("en");

@@ -14,8 +14,8 @@ const BEHIND_SECONDS = 2.5;
 const DISK = "M1 5V23C1 29 25 29 25 23V5C25-1 1-1 1 5C1 11 25 11 25 5";
 const RING = "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0";
 const MARKS = { ready: RING, gone: "M-4-4l8 8m0-8l-8 8", silent: "M-2.5-4v8m5-8v8", waiting: RING, starting: RING };
-const STATES = { gone: "is down", silent: "hangs", waiting: "is not ready", starting: "is starting", unknown: "" };
-const BRIEFLY = { gone: "down", silent: "hangs", waiting: "not ready" };
+const STATES = { gone: "is down", silent: "times out", waiting: "is not ready", starting: "is starting", unknown: "" };
+const BRIEFLY = { gone: "down", silent: "silent", waiting: "not ready" };
 const NO_LANE = { waits: [0, 0, 0, 0], passed: [] };
 
 // Weight, text, and the pixels that the layouts allow for it at 13 px.

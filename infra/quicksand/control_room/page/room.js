@@ -17,6 +17,7 @@ let stream = null;
 let offers = null;
 let learnt = false;
 let checkedAt = 0;
+let keeper = false; // one tab keeps its stream while it is hidden, because a drill ends without a viewer
 
 function showSentence({ bad, rest, soft, degraded }) {
   const [number] = rest.match(/^[\d,]*/); // set in tabular digits, so that the following text does not move
@@ -60,7 +61,14 @@ function hear({ data }) {
 }
 
 // Reopens the event stream where the browser does not. The control room may have restarted by then.
-async function keepListening() {
+// A browser has six connections to a host, so the streams of hidden tabs would block all other requests.
+function listen() {
+  if (document.hidden && !keeper) {
+    stream?.close();
+    heardAt = Date.now();
+    document.title = `${words.title}: control room`;
+    return;
+  }
   if (stream?.readyState !== EventSource.OPEN) learnt = false;
   if (!stream || stream.readyState === EventSource.CLOSED) {
     stream = new EventSource("/room/stream");
@@ -70,11 +78,10 @@ async function keepListening() {
     document.body.classList.add("away");
     showSentence({ bad: "The stack does not respond.", rest: "", soft: "This page reconnects by itself." });
   }
-  setTimeout(keepListening, AGAIN_MS);
 }
 
 async function keepLearning() {
-  if (!learnt && stream.readyState === EventSource.OPEN) {
+  if (!learnt && stream?.readyState === EventSource.OPEN) {
     await learnLinks();
     const found = await ask("GET", "/room/offers").catch(() => null);
     learnt = found?.final;
@@ -83,5 +90,8 @@ async function keepLearning() {
   setTimeout(keepLearning, offers ? AGAIN_MS : AGAIN_MS / 10);
 }
 
-keepListening();
+navigator.locks.request("stream", () => new Promise(() => { keeper = true; listen(); })); // held until the tab closes
+document.addEventListener("visibilitychange", listen);
+setInterval(listen, AGAIN_MS);
+listen();
 keepLearning();

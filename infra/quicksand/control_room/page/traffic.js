@@ -1,5 +1,5 @@
 // The controls that start sagas: one, or a steady rate. All open pages show the same setting.
-import { $, ask, make, show } from "./dom.js";
+import { $, ask, make, refuse, show } from "./dom.js";
 import { capital, project, system, words } from "./system.js";
 
 const OPTIONS = Object.entries(project.options ?? {});
@@ -11,9 +11,10 @@ let theirs = {}; // the options of the current traffic
 async function wish(method, path, more = {}) {
   try {
     await ask(method, path, { ...Object.fromEntries(new FormData($("traffic"))), ...more });
-    $("refusal").textContent = "";
+    refuse($("refusal"), "");
   } catch (error) {
-    $("refusal").textContent = `Rejected: ${error.message}.`;
+    refuse($("refusal"), `Rejected: ${error.message}.`);
+    theirs = {}; // so that the next state resets the form
   }
 }
 

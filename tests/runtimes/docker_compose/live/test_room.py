@@ -19,7 +19,7 @@ async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: C
         assert await page.run("fetch('/room/files/docs/runbooks/TargetDown.md').then((answer) => answer.ok)")
 
         await room.play("payment-frozen")
-        await room.says(r"^Payment (hangs|is down)\. \d+ orders wait safely in its queue")
+        await room.says(r"^Payment (does not respond|is down)\. \d+ orders wait for it")
         await room.repair()
         await room.ends_well()
         assert page.complaints == []
@@ -31,7 +31,7 @@ async def test_the_broker_and_the_leading_database_are_broken_from_the_page(
 ) -> None:
     async with chromium(tmp_path) as page, Room.opened(page, project.url("edge")) as room:
         await room.play("broker-closed")
-        await room.says(r"^RabbitMQ is unreachable\. \d\d+ orders wait safely in Postgres")
+        await room.says(r"^RabbitMQ is unreachable\. \d\d+ orders wait in Postgres")
         await room.step("Alert: ")
         await room.repair()
         await room.ends_well()
