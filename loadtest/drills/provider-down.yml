@@ -1,5 +1,6 @@
 # Amends services/payment/quicksand_payment/drills/provider-down.yml.
 question: What happens to orders while no card can be charged?
 button: Stop the card provider
-seen: Charges are retried for 30 s, and then their orders are cancelled, unpaid. Meanwhile most new orders are shed.
+seen: >-
+  New orders are soon shed. A charge is given up after 30 s, and its order is cancelled when the provider is back.
 short: true

@@ -14,7 +14,6 @@ from quicksand.control_room.outside import FAILURES, GRACE_SECONDS
 from quicksand.control_room.places import Places
 from quicksand.control_room.snapshot import Alert
 from quicksand.metrics.drill import ACTIVE
-from quicksand.metrics.faults import JOB
 
 ACTIVITY = "Querying Prometheus"
 REFRESH_SECONDS = 2.5  # Prometheus scrapes every 5 s
@@ -23,8 +22,8 @@ FIGURES = {
     "redis_commands": "sum(rate(redis_commands_processed_total[30s]))",
     "cache_reads": CACHE_READS,
     "cache_found": f'sum(rate(cache_requests_total{{result=~"hit|negative|absent"}}[30s])) / {CACHE_READS}',
-    # When the last fault was injected, by any process. Only a fault's group has a space in its name.
-    "fault_at": f'max(max_over_time(push_time_seconds{{job="{JOB}",drill=~".+ .+"}}[1d]))',
+    # The last scrape that saw a fault, even if no page was open then.
+    "fault_at": "max(max_over_time((timestamp(faults_active) and faults_active == 1)[6h:5s]))",
 }
 FAULTS = f"faults_active == 1 or ({ACTIVE})"
 

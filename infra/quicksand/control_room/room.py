@@ -67,7 +67,7 @@ class Room:
         self._updated = asyncio.Condition()
         self._latest = b""
         self._verdict = VerifyResult()
-        self._fault_at = 0.0  # the UNIX time of the last known injection
+        self._fault_at = 0.0  # the last UNIX time at which a fault is known to have been active
         self._checking = False
         self._recovering = False
         self._run: Run | None = None

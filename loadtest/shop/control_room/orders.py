@@ -3,13 +3,12 @@
 import json
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import datetime
 from typing import Any
 from uuid import UUID
 
 import aiohttp
 
-from quicksand.clients.database import CREATED_EVENTS, created_in
 from quicksand.control_room.databases import Databases
 from quicksand.control_room.outside import FAILURES
 from quicksand.control_room.places import Places
@@ -21,10 +20,6 @@ MAX_DESCRIPTION_LENGTH = 60
 ITEMS = "SELECT id, items FROM orders WHERE id = ANY($1)"
 NAMES = "SELECT sku, name FROM products WHERE sku = ANY($1)"
 COUNTS = "SELECT status, count(*) AS number FROM orders GROUP BY status"
-GIVEN_UP = f"""
-    SELECT count(*) FROM {CREATED_EVENTS}
-    WHERE type = 'order.cancelled.v1' AND data ->> 'reason' IN ('provider_unavailable', 'expired')
-"""  # noqa: S608  a constant
 # Leave out orders with an `action`: they wait for the customer to confirm a charge, and are neither slow nor stuck.
 PENDING = "SELECT count(*) FROM orders WHERE status = 'pending' AND action IS NULL"
 OVERDUE = f"{PENDING} AND action_required_at IS NULL AND created_at < now() - make_interval(secs => $1)"
@@ -48,11 +43,8 @@ class Orders(Subjects):
         return {order: self._describe_items(bought) for order, bought in items.items()}
 
     async def count(self) -> dict[str, int]:
-        """Count all orders by status, and those that were cancelled in the last minute for lack of a payment."""
-        now, minute = datetime.now(UTC), timedelta(minutes=1)
-        [(given_up,)] = await self.databases.ask("order", GIVEN_UP, *created_in(now - minute, now + minute))
-        rows = await self.databases.ask("order", COUNTS)
-        return {row["status"]: row["number"] for row in rows} | {"given up": given_up}
+        """Count all orders by status."""
+        return {row["status"]: row["number"] for row in await self.databases.ask("order", COUNTS)}
 
     async def backlog(self, flow: Flow) -> tuple[int, int]:
         """Return the number of pending orders, and that number plus the orders whose email is still to be sent."""

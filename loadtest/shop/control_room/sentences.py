@@ -13,10 +13,11 @@ class ShopSentences(Sentences):
     called: ClassVar[Mapping[str, str]] = {"provider": "the card provider", "mailsink": "the mail server"}
 
     def say(self, seen: Seen, broken_rules: Sequence[str] = ()) -> Sentence:
-        """Add to a problem's headline how many orders the shop has given up, because those no longer wait."""
-        found, number = super().say(seen, broken_rules), seen.flow.counts.get("given up")
-        if number and found.bad and not broken_rules:
-            return found._replace(soft=f"{number:,} cancelled unpaid in the last minute.")
+        """Name the charges that payment has given up. Their orders stay pending until the provider voids them."""
+        found, voids = super().say(seen, broken_rules), seen.flow.todo.get("void")
+        if voids and found.bad and not broken_rules:
+            many = f"{voids:,} charges are given up: their orders end as cancelled."
+            return found._replace(soft=many if voids > 1 else "1 charge is given up: its order ends as cancelled.")
         return found
 
     def outages(self, seen: Seen) -> Iterator[Sentence]:

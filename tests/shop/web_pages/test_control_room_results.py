@@ -40,7 +40,7 @@ async def test_a_provider_outage_reports_the_orders_that_it_has_cancelled(
     await room.play("provider-down")
     await room.step("The card provider is down")
     await room.page.until(f"{SENTENCE}.includes('cancelled') || {OVER}", DRILL_SECONDS)
-    assert re.match(r"The card provider is down\..* \d+ cancelled unpaid in the last minute", await room.text("#now"))
+    assert re.match(r"The card provider is down\..* \d+ charges? (is|are) given up", await room.text("#now"))
     keep("provider-during", await room.page.picture(DESK))
     await room.ends_well()
     keep("provider-result", await room.page.picture(DESK))
@@ -72,7 +72,7 @@ async def test_a_fault_outdates_the_result_although_no_page_was_open(room: Room,
     await room.page.open("about:blank")
 
     async def scraped() -> object:
-        return Prometheus(room_stack.url("prometheus")).at("faults_active", time.time())
+        return Prometheus(room_stack.url("prometheus")).at("faults_active == 1", time.time())
 
     async with drills()["mail-refused"].fault.at_work(room_stack):
         await eventually(scraped, bool)

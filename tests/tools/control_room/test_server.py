@@ -18,7 +18,7 @@ import pytest
 from pydantic import TypeAdapter
 
 from quicksand.clients.prometheus import Prometheus
-from quicksand.control_room import edge, lanes, rules
+from quicksand.control_room import edge, figures, lanes, rules
 from quicksand.control_room.drills import Run
 from quicksand.control_room.sentence import Sentences
 from quicksand.control_room.snapshot import Alert, Fault, Flow, Instance, Lane, Node, Outside, Seen
@@ -116,8 +116,8 @@ def queued(orders: int) -> Flow:
         (well(redis=Outside("gone"), rejected=True), "Redis is down. New orders are rejected."),
         (well(redis=Outside("gone"), flow=Flow()), "Redis is down."),
         (
-            well(**simulated(provider=Outside("gone")), flow=Flow(todo={"void": 60}, counts={"given up": 60})),
-            "The card provider is down. No order is waiting. 60 cancelled unpaid in the last minute.",
+            well(**simulated(provider=Outside("gone")), flow=Flow(pending=60, todo={"charge": 9, "void": 51})),
+            "The card provider is down. 60 orders wait for it. 51 charges are given up: their orders end as cancelled.",
         ),
     ],
 )
@@ -178,6 +178,15 @@ async def test_one_event_after_a_pause_is_a_low_rate() -> None:
 
     found, started = await lanes.LanePoller(SimpleNamespace(ask=ask)).look()
     assert (found["order>payment"].rate, started.rate) == (0.1, 0.1)
+
+
+@pytest.mark.parametrize("samples", ["0 1 1 0x200", "_ 1 1 stale"], ids=["a simulator's", "a pushed one"])
+def test_the_time_of_a_past_fault_is_that_of_its_last_scrape(samples: str, tmp_path: Path) -> None:
+    expected = {"expr": figures.FIGURES["fault_at"], "eval_time": "15m", "exp_samples": [{"value": 10}]}
+    series = {"series": 'faults_active{fault="down"}', "values": samples}
+    trial = {"interval": "5s", "input_series": [series], "promql_expr_test": [expected]}
+    (tmp_path / "test.yml").write_text(json.dumps({"tests": [trial]}))
+    subprocess.run(["promtool", "test", "rules", tmp_path / "test.yml"], check=True)
 
 
 def test_every_drills_fault_can_be_read_from_the_journal() -> None:
