@@ -12,6 +12,7 @@ from quicksand.system.steps import Call, Fire, GiveUp, Retry, Run, Wait, effects
 from quicksand.system.world import World
 
 INSTANT = timedelta(seconds=0.5)  # a shorter jump is the duration of a step
+JOB_RUNS = 1  # of a periodic job before an outage, besides those for the times in its rows; more would be slow
 
 
 class Outages:
@@ -33,7 +34,7 @@ class Outages:
             return False
         if due <= max(now + INSTANT, self._idle_at + self._longest):
             return False
-        await settling.advance(self._world, max(timedelta(), due - self._longest - now))
+        await settling.advance(self._world, max(timedelta(), due - self._longest - now), JOB_RUNS)
         self._idle_at = self._world.clock.now
         return True
 

@@ -39,15 +39,15 @@ def until_rest(world: World, held: Container[object] = ()) -> Iterator[Step]:
     )
 
 
-async def advance(world: World, span: timedelta) -> None:
+async def advance(world: World, span: timedelta, job_runs: int = MAX_JOB_RUNS) -> None:
     """Let the time pass, and settle whenever something becomes due."""
     start = world.clock.now
     await settle(world)
     while (now := world.clock.now) < start + span:
         soon = now + (now - start) * RETRY_SHARE
         retries = (max(at, soon) for at in retry_times(world))
-        crons = (at if at > now else soon for at in cron_times(world, now + span / MAX_JOB_RUNS))
-        runs = _job_times(world, span / MAX_JOB_RUNS)
+        crons = (at if at > now else soon for at in cron_times(world, now + span / job_runs))
+        runs = _job_times(world, span / job_runs)
         world.clock.move_to(max(now + TICK, min([start + span, *deadlines(world), *retries, *runs, *crons])))
         await settle(world)
 
