@@ -194,6 +194,25 @@ Tools:
         |---|---:|---:|
         | native | 17, 22, 13 | 4 |
         | Compose | 27, 22 | 9 |
+  Commands in a project:
+    - command: time quicksand COMMAND
+      hardware: two cores of an AMD EPYC
+      commit: "9f6b7e3"
+      results: |
+        CPU seconds in a project with five services, on the native runtime. Medians of three runs, and one run of `init` and of
+        the default `explore`. Other programs kept both cores busy, and runs differ by up to a fifth.
+
+        | | 1.5.0, on Python 3.14 | now |
+        |---|---:|---:|
+        | `init`, with its libraries | 18.9 | 16.2 |
+        | `new-service --dry-run` | 9.4 | 8.5 |
+        | `generate` | 3.6 | 2.6 |
+        | `new-migration` | 3.3 | 3.5 |
+        | `test`, of one service | 4.7 | 4.3 |
+        | `explore`, which reached its limit of 60 s | 50 | 44 |
+        | `up` after an edit, and the service's two starts | 4.4 + 3.4 | 4.2 + 3.2 |
+        | `status` | 0.3 | 0.3 |
+        | `doctor` | 0.7 | 0.7 |
   Explore:
     - command: pytest -s tests/projects/explore
       hardware: two cores of an AMD EPYC
