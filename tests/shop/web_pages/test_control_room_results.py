@@ -48,7 +48,7 @@ async def test_a_provider_outage_reports_the_orders_that_it_has_cancelled(
     cancelled = await value(room_stack, "orders", CANCELLED) - before
     (shown,) = re.findall(r"(\d+) cancelled \(provider unavailable\)", await room.text(".outcomes"))
     assert cancelled - 2 <= int(shown) <= cancelled, "an order or two were in flight at the injection"
-    assert "unexpected cancellations" in await room.text("#course")
+    assert "cancelled unexpectedly" in await room.text("#course")
 
 
 async def test_the_recovery_after_a_kill_includes_the_emails(room: Room, room_stack: NativeStack, keep: Keep) -> None:
