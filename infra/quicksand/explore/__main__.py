@@ -26,7 +26,7 @@ from quicksand.runtimes.native import postgres
 from quicksand.runtimes.native.temporary import temporary_postgres
 from quicksand.system.host import hosted
 
-SECONDS, FURTHER = 60, 150  # without a budget, the search ends at the first of the two
+SECONDS = 60
 FAILURES = 5
 
 
@@ -34,9 +34,8 @@ def main() -> None:
     parser = _parser()
     arguments = parser.parse_args()
     seed = secrets.randbelow(10**6) if arguments.seed is None else arguments.seed
-    seconds, further = arguments.seconds or math.inf, math.inf if arguments.further is None else arguments.further
-    if not arguments.histories and seconds == further == math.inf:
-        seconds, further = SECONDS, FURTHER
+    further = math.inf if arguments.further is None else arguments.further
+    seconds = arguments.seconds or (math.inf if arguments.histories or further < math.inf else SECONDS)
     search = Search(seed, seconds, arguments.histories or math.inf, further, _show_progress, arguments.failures)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, partial(_interrupt, search))
@@ -112,7 +111,7 @@ def _parser() -> Parser:
     parser.add_argument(
         "--seconds",
         type=durations.positive_seconds,
-        help=f"how long to search (without any budget: --seconds {SECONDS} --further {FURTHER})",
+        help=f"how long to search ({SECONDS}, unless --histories or --further is given)",
     )
     parser.add_argument("--histories", type=partial(_count, 1), metavar="N", help="stop after so many histories")
     parser.add_argument(
