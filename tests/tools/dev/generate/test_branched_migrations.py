@@ -20,7 +20,7 @@ def test_it_names_them_and_the_remedy(tmp_path, monkeypatch, second, message):
     for name, previous in (("0001_first", None), ("0002_desk", "0001"), (f"{second}_floor", "0001")):
         (folder / f"{name}.py").write_text(f"revision, down_revision = {name[:4]!r}, {previous!r}")
     monkeypatch.syspath_prepend(tmp_path)
-    monkeypatch.setattr(generate, "_check_contracts", lambda accept: None)
+    monkeypatch.setattr(generate, "_check_contracts", lambda accept: [])
     monkeypatch.setattr(generate, "drift", list)
     monkeypatch.setattr("quicksand.base.services.SERVICES", ["lodge"])
     monkeypatch.setattr("sys.argv", ["generate", "--check"])
