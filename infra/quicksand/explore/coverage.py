@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
 from chassis.data import Verdict
+from quicksand.base.checkout import located
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import History
 from quicksand.load.script import FILE, NO_SUCCESSFUL_END
@@ -14,6 +15,8 @@ from quicksand.system import transitions
 from quicksand.system.host import Host
 from quicksand.system.transitions import Transition
 from quicksand.verify import project
+
+SCRIPT_PAGE = located("docs/how-to/load-testing.md")
 
 
 class Coverage:
@@ -51,7 +54,7 @@ class Coverage:
             yield from ("", "States at the end:")
             yield from _table((f"{service} {table}", status) for service, table, status in sorted(self._ended))
         if not self._has_ends:
-            yield from ("", f"Final states were not checked: {FILE} names no ENDS.")
+            yield from ("", f"Final states were not checked: write ENDS into {FILE}.py, as in {SCRIPT_PAGE}.")
         if not self._has_successful_end:
             yield from ("", f"A search passes even if no saga succeeds: {NO_SUCCESSFUL_END}.")
         if self.unused:

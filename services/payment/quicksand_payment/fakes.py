@@ -25,6 +25,9 @@ class FakeProvider(Provider):
 
     `ledger` lists what has happened to money, oldest first. A charge's `key` is its subject. The methods that play a
     customer, a bank or staff send no webhook, and raise `RejectedError` where the simulator responds with a 4xx.
+
+    A hold writes the kind `hold` to the ledger, and then `capture`, `expiry`, or `void` with the amount 0 if it is
+    released. A declined card writes `decline`, with the requested amount.
     """
 
     def __init__(self) -> None:
