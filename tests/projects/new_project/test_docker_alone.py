@@ -61,6 +61,8 @@ def compose(kind, tmp_path_factory):
     (clone / ".build-secrets").mkdir()
     (clone / ".build-secrets/ca").write_bytes(Path(os.environ.get("PIP_CERT") or SYSTEM_BUNDLE).read_bytes())
     (clone / ".build-secrets/ca").chmod(0o644)  # for a proxy
+    (clone / ".compose").mkdir(0o700)  # as `quicksand up` leaves it
+    (clone / ".compose/.gitignore").write_text("*\n")
     subprocess.run(["chown", "-R", f"{OWNER}:{OWNER}", clone], check=True)
     offline = [str(file) for file in images.SETS[os.environ["IMAGE_SET"]].files if file != images.OFFICIAL]
     variables = {key: value for key, value in os.environ.items() if key == "HOME" or key.startswith("DOCKER_")}
