@@ -4,10 +4,11 @@ A history is one simulated execution. A path is a history without faults; single
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from chassis.data import Verdict
 from quicksand.base.checkout import located
+from quicksand.base.services import SERVICES
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import History
 from quicksand.load.script import FILE, NO_SUCCESSFUL_END
@@ -26,14 +27,18 @@ class Coverage:
         self._never_ran: set[tuple[str, str, str]] = set()  # (service, "handler" or "effect" or "timer", name)
         self._off_paths: set[tuple[str, str, str]] = set()  # likewise, for those that ran on no path
         self._has_ends = self._has_successful_end = True
+        self._engines: set[str] = set()  # the services whose effects, timers and transitions the user has not written
         self._reached: set[Transition] = set()
         self._ended: set[tuple[str, str, str]] = set()  # (service, table, a row's final status)
 
     def declare(self, host: Host, workload: Workload) -> None:
         """Record all actions, handlers, effects and timers of the project as not reached yet."""
         self.unused = dict.fromkeys(workload.actions, "")
+        self._engines = {service for service in workload.copies if SERVICES[service].engine}
         for service, each in host.instances.items():
-            kinds = {"handler": [*each.contract.homes], "effect": [*each.performers], "timer": each.timer_kinds}
+            kinds = {"handler": [*each.contract.homes]}
+            if service not in self._engines:
+                kinds |= {"effect": [*each.performers], "timer": each.timer_kinds}
             self._never_ran |= {(service, kind, name) for kind, names in kinds.items() for name in names}
         self._off_paths = set(self._never_ran)
         self._has_ends = bool(workload.ends or project.invariants().pending)
@@ -60,26 +65,31 @@ class Coverage:
         if self.unused:
             yield from ("", "Actions that never succeeded:")
             yield from (f"  {name}{rejection and f': {rejection}'}" for name, rejection in self.unused.items())
-        yield from ("", "Never ran:" if self._never_ran else "Every handler, effect and timer ran.")
+        yield from ("", "Never ran:" if self._never_ran else "Every handler, effect and timer of your own ran.")
         yield from _table((f"{service} {kind}s", name) for service, kind, name in sorted(self._never_ran))
         if unfaulted := sorted(self._off_paths - self._never_ran):
             yield from ("", "Ran on no path, so their own faults were not all tried:")
             yield from _table((f"{service} {kind}s", name) for service, kind, name in unfaulted)
-        declared = transitions.declared()
+        declared = sorted(transitions.declared(), key=lambda entry: entry.service in self._engines)
         for service, model in dict.fromkeys(entry[:2] for entry in declared):
             entries = [entry for entry in declared if entry[:2] == (service, model)]
-            missed = [
-                (each.event, f"{each.state}" if isinstance(each.result, Verdict) else f"{each.state} → {each.result}")
-                for each in entries
-                if each not in self._reached
-            ]
-            share = f"{len(entries) - len(missed)} of {len(entries)}"
-            yield from ("", f"{model}: {share} transitions reached{'. Never reached:' if missed else ''}")
-            yield from _table(missed, "in ")
+            missed = [entry for entry in entries if entry not in self._reached]
+            share = f"{len(entries) - len(missed)} of {len(entries)} transitions reached"
+            if service in self._engines:
+                yield from ("", f"{model}, in the engine of {service}: {share}")
+            else:
+                yield from ("", f"{model}: {share}{'. Never reached:' if missed else ''}", *_one_a_line(missed))
 
 
-def _table(pairs: Iterable[tuple[str, str]], lead: str = "") -> Iterator[str]:
+def _one_a_line(entries: Sequence[Transition]) -> Iterator[str]:
+    width = max((len(entry.event) for entry in entries), default=0)
+    for entry in entries:
+        result = " (ignored)" if entry.result is Verdict.IGNORE else f" → {entry.result}"
+        yield f"  {entry.event:<{width}}  {f'in {entry.state}' if entry.state else 'without a row'}{result}"
+
+
+def _table(pairs: Iterable[tuple[str, str]]) -> Iterator[str]:
     rows = defaultdict[str, list[str]](list)
     for name, value in pairs:
         rows[name].append(value)
-    yield from (f"  {name:<{max(map(len, rows))}}  {lead}{', '.join(values)}" for name, values in rows.items())
+    yield from (f"  {name:<{max(map(len, rows))}}  {', '.join(values)}" for name, values in rows.items())
