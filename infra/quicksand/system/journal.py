@@ -72,9 +72,9 @@ def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
 
 def _is_ignored_event(entry: Entry, before: Entry) -> bool:
     """Whether the entry only ignores or postpones an event that the previous entry has emitted."""
-    emitted = Note(entry.text.partition(" (")[0].replace("receives", "emits", 1))
+    emitted = entry.text.partition(" (")[0].replace("receives", "emits", 1)
     verbs = {note.fact.partition(" ")[0] for note in entry.notes}
-    return emitted in before.notes and verbs in ({"ignores"}, {"postpones"})
+    return emitted in before.facts and verbs in ({"ignores"}, {"postpones"})
 
 
 def differences(before: State, after: State, tables: Mapping[str, Table], names: Names) -> list[Note]:
@@ -82,17 +82,18 @@ def differences(before: State, after: State, tables: Mapping[str, Table], names:
 
     Events, effects and timers are labelled before rows, so that their aggregate gets the short name: `#1`, not `#1.1`.
     """
-    work = [Note(f"emits {names.label(event.type, event.subject)}") for event in after.published]
+    work = [
+        Note(f"emits {names.label(event.type, event.subject)}", names.origin(event.id, event.subject))
+        for event in after.published
+    ]
     known = {effect.seq for effect in before.effects}
     work += [
         Note(f"requests {names.label(each.kind, each.subject)}") for each in after.effects if each.seq not in known
     ]
-    for timer in after.timers:
-        if timer not in before.timers and (timer.error or not timer.is_cron):
-            label = names.label(timer.kind, timer.aggregate_id)
-            work.append(
-                Note(f"timer {label} fails", f": {timer.error}") if timer.error else Note(f"sets timer {label}")
-            )
+    timers = [each for each in after.timers if each not in before.timers and (each.error or not each.is_cron)]
+    for timer in sorted(timers, key=lambda each: () if each.is_cron else names.rank(each.aggregate_id)):
+        label = names.label(timer.kind, timer.aggregate_id)
+        work.append(Note(f"timer {label} fails", f": {timer.error}") if timer.error else Note(f"sets timer {label}"))
     for item in after.parked:
         if item not in before.parked:
             verb = "dead-letters" if item.state == "dead" else "postpones"
@@ -117,9 +118,9 @@ def written(before: State, after: State) -> dict[str, str]:
 
 def _rows(table: Table, before: State, after: State, names: Names) -> Iterator[Note]:
     olds, news = before.tables.get(table.name, {}), after.tables[table.name]
-    for key in {**olds, **news} if olds != news else ():
-        if (old := olds.get(key)) == (new := news.get(key)):
-            continue
+    changed = [key for key in {**olds, **news} if olds.get(key) != news.get(key)]
+    for key in sorted(changed, key=lambda key: names.rank(key) if ID.fullmatch(key) else ()):
+        old, new = olds.get(key), news.get(key)
         row = f" {names.of(key) if ID.fullmatch(key) else _shown(names.within(key))}: "
         if new is None:
             yield Note(table.name, f"{row}deleted")

@@ -203,7 +203,7 @@ async def started(host: Host) -> AsyncIterator[System]:
     """Reset the services and databases to their state just after startup, and yield a `System`. Not reentrant."""
     world, before = World(host), Peer.transport
     log = logs.captured(world.note_error, world.note_warning)
-    with world.clock.installed(), log, transitions.recorded(world.note_transition):
+    with world.clock.installed(), log, world.names.tracking_origins(), transitions.recorded(world.note_transition):
         await world.reset()
         Peer.transport = partial(requests.query_peer, world)
         try:

@@ -2,6 +2,7 @@
 
 import os
 import re
+import tempfile
 
 import pytest
 
@@ -15,6 +16,14 @@ pytestmark = pytest.mark.timeout(1800)
 
 PAGE = (CHECKOUT / "docs" / "how-to" / "child-rows.md").read_text()
 BLOCK = re.compile(r"^```(\w*)\n(.*?)^```", re.MULTILINE | re.DOTALL)
+STORY = """
+from quicksand.system import story
+
+
+async def test_story(system):
+    await system.user("ann").post("/papers", {"reviewers": ["ben", "cem", "dan"]})
+    print(*story.steps(system.world.journal), sep="\\n")
+"""
 
 
 @pytest.fixture(scope="module")
@@ -34,6 +43,15 @@ def journal(tmp_path_factory):
 
 def test_its_tests_pass(journal):
     assert "2 passed" in quicksand(journal, "test")
+
+
+def test_a_story_names_the_child_that_emits_and_keeps_the_children_in_order(journal):
+    with tempfile.NamedTemporaryFile("w", prefix="test_", suffix=".py", dir=journal / "tests") as file:
+        file.write(STORY)
+        file.flush()
+        said = quicksand(journal, "test", "-s", file.name)
+    for line in (r"emits review.requested #1 from #1\.(\d)", r"reviews #1\.(\d): new", r"review_due #1\.(\d)"):
+        assert re.findall(line, said) == ["1", "2", "3"]
 
 
 @pytest.mark.parametrize("command", ["ruff check", "ruff format --check", "mypy"])
