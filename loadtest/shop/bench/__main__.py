@@ -9,7 +9,7 @@ import uvloop
 
 from quicksand import runtimes
 from quicksand.clients.command import Parser, sentences
-from shop.bench import curves, latency
+from shop.bench import curves, disk, latency
 from shop.bench.report import lines
 from shop.bench.run import ROUNDS, run, verify
 
@@ -22,6 +22,12 @@ def _rate(text: str) -> float:
     if not 0.1 <= rate <= 10_000:
         raise argparse.ArgumentTypeError(f"{text!r} is not a rate: give orders per second, from 0.1 to 10000")
     return rate
+
+
+def _delay(text: str) -> int:
+    if not (text.isdecimal() and int(text) <= disk.MAX_DELAY_MS):
+        raise argparse.ArgumentTypeError(f"{text!r} is not a delay: give milliseconds, from 0 to {disk.MAX_DELAY_MS}")
+    return int(text)
 
 
 def main() -> None:
@@ -41,21 +47,18 @@ def main() -> None:
     parser.add_argument(
         "--no-edge", action="store_true", help="order directly from one instance, as with the baselines"
     )
+    parser.add_argument("--disk-delay", type=_delay, metavar="MS", help="delay each flush of Postgres' WAL by this")
     parser.add_argument("--stack", help="stack name (default: $STACK)")
     arguments = parser.parse_args()
     if arguments.chart and not (arguments.rates and arguments.chart.parent.is_dir()):
         parser.error("--chart needs at least one rate, and a file in a directory that exists")
     with sentences():
         stack = runtimes.running(arguments.stack)
-        measuring = run(
-            stack,
-            arguments.orders,
-            arguments.concurrency,
-            arguments.rounds,
-            arguments.rates,
-            edge=not arguments.no_edge,
-        )
-        results, history = uvloop.run(measuring)
+        sizes = arguments.orders, arguments.concurrency, arguments.rounds
+        with disk.delayed(stack, arguments.disk_delay) as delay_ms:
+            if delay_ms:
+                print(f"each flush of Postgres' WAL is delayed by {delay_ms:g} ms (--disk-delay)", flush=True)
+            results, history = uvloop.run(run(stack, *sizes, arguments.rates, edge=not arguments.no_edge))
         print("\n".join(lines(results, arguments.concurrency)), flush=True)
         if arguments.chart:
             arguments.chart.write_text(curves.chart(results.curves))
