@@ -98,6 +98,10 @@ REFUNDS = """
     SELECT subject, max(created_at) FROM outbox
     WHERE subject BETWEEN $1 AND $2 AND type = 'payment.refunded.v1' GROUP BY subject
 """
+PARTIAL_REFUNDS = """
+    SELECT subject, CAST(data ->> 'amount_cents' AS bigint) FROM outbox
+    WHERE subject BETWEEN $1 AND $2 AND type = 'payment.externally_refunded.v1' AND data ->> 'is_new_part' = 'true'
+"""
 NOTIFICATIONS = """
     SELECT notifications.id, version, order_id, kind, status, reason, email, attempts, coalesce(exact, false), key,
            requested_at
@@ -229,6 +233,7 @@ async def read_facts(
         first_prices={sku: (cents, currency) for sku, cents, currency in await order.fetch(FIRST_PRICES, skus)},
         first_expiries={row[0]: row[1] for row in await order.fetch(FIRST_EXPIRIES, challenged)},
         refunds={row[0]: row[1] for row in await payment.fetch(REFUNDS, *subjects)},
+        partial_refunds=[(row[0], row[1]) for row in await payment.fetch(PARTIAL_REFUNDS, *subjects)],
         calls={id_: rows.Calls(*rest) for id_, *rest in calls},
         charges=charges.parse(external.charges),
         ledger=_with_repayments(ledger, stored.values()),

@@ -27,6 +27,7 @@ WORDS = {  # what a mail of each kind says in its subject or its text
     "order_confirmed": "confirmed",
     "order_cancelled": "cancelled",
     "payment_refunded": "refunded",
+    "part_refunded": "a part",
     "refund_owed": "still owe",
     "refund_settled": "have paid",
 }
@@ -47,8 +48,8 @@ CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or re
     "tickets are yours": {"order_confirmed"},
     "was cancelled": REASONS,
     "not charged": {"expired", "provider_unavailable", "payment_declined", "payment_rejected"},
-    "on its way back": {"customer_request", "staff_request", "payment_refunded"},
-    "We have refunded": {"payment_refunded"},
+    "on its way back": {"customer_request", "staff_request", "payment_refunded", "part_refunded"},
+    "We have refunded": {"payment_refunded", "part_refunded"},
     "still owe": {"refund_owed"},
     "We have paid": {"refund_settled"},
 }
@@ -123,7 +124,19 @@ def order_of(mail: Mail) -> str:
 def _expected(facts: Facts) -> Expected:
     """Return every email that should exist."""
     once = {uuid5(order.id, kind): (order, kind) for order in facts.orders.values() for kind in _kinds(facts, order)}
-    return once | dict(_about_debts(facts))
+    return once | dict(_about_debts(facts)) | dict(_about_parts(facts))
+
+
+def _about_parts(facts: Facts) -> Iterator[tuple[UUID, tuple[Order, str]]]:
+    """Yield the emails about partial refunds by hand. The ledger vouches for one whose event is no longer kept."""
+    sums = [*facts.partial_refunds]
+    for row in (row for row in facts.notifications.values() if row.kind == "part_refunded" and row.key.isdigit()):
+        entries = facts.ledger.get(str(row.order_id), ())
+        if int(row.key) <= sum(entry.amount_cents for entry in entries if entry.kind in ("other_refund", "refund")):
+            sums.append((row.order_id, int(row.key)))
+    for id_, cents in sums:
+        if id_ in facts.orders:
+            yield uuid5(id_, f"part_refunded/{cents}"), (facts.orders[id_], "part_refunded")
 
 
 def _about_debts(facts: Facts) -> Iterator[tuple[UUID, tuple[Order, str]]]:
@@ -204,7 +217,7 @@ def _violations(facts: Facts, expected: Expected, unlogged: set[UUID], row: Noti
         yield "delivered to the wrong recipient"
     if order:
         recorded = placed if placed and placed.total_cents is not None else order
-        cents = int(row.key.partition("/")[2] or 0) if row.kind in DEBTS else recorded.total_cents
+        cents = int(row.key.rpartition("/")[2]) if row.key else recorded.total_cents
         amounts = _amounts(cents or 0, recorded.currency, exact=row.exact)
         yield from {
             phrase

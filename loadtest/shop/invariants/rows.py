@@ -285,6 +285,7 @@ class Facts:
     first_prices: dict[str, Price]  # by SKU, for the products that have not been updated since their creation
     first_expiries: dict[UUID, datetime]  # from order.placed.v1, for the orders that needed confirmation
     refunds: dict[UUID, datetime]  # when payment.refunded.v1 was last published
+    partial_refunds: list[tuple[UUID, int]]  # the sums that payment.externally_refunded.v1 has published as new parts
     calls: dict[UUID, Calls]  # only for expired orders
     ledger: dict[str, list[Entry]]  # by key, which is the order's id
     charges: dict[str, Charge]  # by key

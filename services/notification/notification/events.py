@@ -35,6 +35,16 @@ class PaymentRefunded(Event, type="payment.refunded.v1"):
     settles_debt: bool = False
 
 
+class PaymentExternallyRefunded(Event, type="payment.externally_refunded.v1"):
+    """Staff have refunded this amount in all, in the provider's dashboard."""
+
+    customer: str
+    amount_cents: int
+    currency: str
+    email: str
+    is_new_part: bool = False
+
+
 class PaymentRefundOwed(Event, type="payment.refund_owed.v1"):
     """A refund has failed for good, and the customer is owed this amount."""
 
@@ -61,6 +71,6 @@ CONTRACT = Contract(
     publishes=(*PUBLISHED, erasure_report("notification")),
     consumes={
         "orders": (OrderConfirmed, OrderCancelled, ErasureRequested),
-        "payments": (PaymentRefunded, PaymentRefundOwed, PaymentRefundSettled),
+        "payments": (PaymentRefunded, PaymentExternallyRefunded, PaymentRefundOwed, PaymentRefundSettled),
     },
 )

@@ -45,6 +45,11 @@ def about_refund(event: events.PaymentRefunded) -> MailRequested | None:
     return None if event.settles_debt else _request(event, event.amount_cents)
 
 
+def about_part(event: events.PaymentExternallyRefunded) -> MailRequested | None:
+    """Staff may refund several parts, so each sum has a key."""
+    return _request(event, event.amount_cents, key=str(event.amount_cents)) if event.is_new_part else None
+
+
 def about_debt(event: events.PaymentRefundOwed | events.PaymentRefundSettled) -> MailRequested:
     """A debt can change, or arise again, so each has a key."""
     return _request(event, event.amount_cents, key=f"{event.failed_attempts}/{event.amount_cents}")
@@ -60,6 +65,7 @@ KINDS: tuple[Kind[Any], ...] = (
     Kind("order_confirmed", events.OrderConfirmed, about_order, samples=[MONEY], superseded_by="order_cancelled"),
     Kind("order_cancelled", events.OrderCancelled, about_order, samples=[MONEY | {"reason": r} for r in REASONS]),
     Kind("payment_refunded", events.PaymentRefunded, about_refund, samples=[MONEY], superseded_by="refund_owed"),
+    Kind("part_refunded", events.PaymentExternallyRefunded, about_part, samples=[MONEY]),
     Kind("refund_owed", events.PaymentRefundOwed, about_debt, samples=[MONEY], superseded_by="refund_settled"),
     Kind("refund_settled", events.PaymentRefundSettled, about_debt, samples=[MONEY]),
     *(Kind(name, samples=[MONEY | {"reason": reason}]) for reason, name in CANCELLATIONS.items()),

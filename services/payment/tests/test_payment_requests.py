@@ -217,6 +217,19 @@ async def test_a_part_of_a_charge_that_a_person_has_refunded_is_done(paid):
     assert paid.refunds() == [2900]
 
 
+async def test_a_persons_refund_is_a_new_part_only_if_the_sum_rises_and_money_is_left(paid):
+    async def published():
+        event = (await paid.webhook("charge.refunded"))["externally_refunded"]
+        return event.amount_cents, event.is_new_part
+
+    paid.provider.refund_by_hand(paid.subject, 500)
+    assert await published() == (500, True)
+    paid.provider.fail_refund(paid.subject)
+    assert await published() == (0, False)
+    paid.provider.refund_by_hand(paid.subject, 2900)
+    assert await published() == (2900, False)
+
+
 async def test_a_persons_refund_is_published_and_counts_against_the_charge(paid):
     paid.provider.refund_by_hand(paid.subject, 2500)
     assert (await paid.webhook("charge.refunded"))["externally_refunded"].amount_cents == 2500

@@ -100,7 +100,8 @@ async def test_an_order_is_cancelled_once_staff_have_refunded_all_of_it_by_hand(
         await eventually(partial(books.payment, order_id), lambda payment: payment["external_cents"] == 100)
     await provider.refund_by_hand(refunded)
 
-    await books.notified(refunded, "order_confirmed", "order_cancelled", "payment_refunded")
+    await books.notified(kept, "order_confirmed", "part_refunded")
+    await books.notified(refunded, "order_confirmed", "part_refunded", "order_cancelled", "payment_refunded")
     assert [(await shop.order(customer, id_))["reason"] for id_ in (kept, refunded)] == [None, "refunded"]
     assert (await shop.stock(sku))["sold"] == 1
 

@@ -141,7 +141,7 @@ def decide(
 
     events = [*_status_events(payment, status, move, balance, waiting)] if move else []
     if balance:
-        events = [*_money_events(payment, records, balance), *events, *_debt_events(payment, balance)]
+        events = [*_money_events(payment, status, records, balance), *events, *_debt_events(payment, balance)]
     notes = _notes(payment, cause.debts if isinstance(cause, Stated) else balance.bound_debts if balance else ())
     calls = _calls(payment, records, cause, status, move, balance)
     decision = Decision(move, balance, events, [*notes, *calls])
@@ -315,7 +315,7 @@ def _status_events(  # noqa: C901, PLR0912  a table
         yield published.PaymentCaptureRejected.of(payment, amount_cents=payment.capture_cents, reason="not_held")
 
 
-def _money_events(payment: Payment, records: Records, balance: Balance) -> Iterator[Event]:
+def _money_events(payment: Payment, status: str, records: Records, balance: Balance) -> Iterator[Event]:
     known = {dispute.id: dispute.status for dispute in payment.known_disputes}
     for dispute in (each for each in balance.disputes if each.status != known.get(each.id)):
         fields = {"dispute_id": dispute.id, "amount_cents": dispute.amount_cents}
@@ -323,8 +323,9 @@ def _money_events(payment: Payment, records: Records, balance: Balance) -> Itera
             yield published.PaymentDisputeOpened.of(payment, **fields)
         if dispute.status != "open":
             yield published.PaymentDisputeClosed.of(payment, result=dispute.status, **fields)
-    if balance.columns.external_cents != payment.external_cents:
-        yield published.PaymentExternallyRefunded.of(payment, amount_cents=balance.columns.external_cents)
+    if (cents := balance.columns.external_cents) != payment.external_cents:
+        is_new_part = status == "captured" and cents > payment.external_cents and not payment.owed_cents
+        yield published.PaymentExternallyRefunded.of(payment, amount_cents=cents, is_new_part=is_new_part)
     parts = {part.id: part for part in balance.parts}
     for row in (row for row in records.refunds if row.key):
         fields = {"key": row.key, "amount_cents": row.amount_cents}

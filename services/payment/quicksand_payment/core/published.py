@@ -89,6 +89,8 @@ class PaymentExternallyRefunded(Event, Returned, type="{service}.externally_refu
     The amount is the sum of all such refunds. If the bank returns one, this event has the lower sum.
     """
 
+    is_new_part: bool = False  # the sum has risen, and the payment stays captured, so no other event reports this money
+
 
 class PaymentRefundOwed(Event, Returned, type="{service}.refund_owed.v1"):
     """A refund has failed for good, even if it was published as done. The customer is owed this amount in all.

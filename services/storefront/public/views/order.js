@@ -26,6 +26,7 @@ const EMAILS = {
   order_confirmed: "Confirmation email",
   order_cancelled: "Cancellation email",
   payment_refunded: "Refund email",
+  part_refunded: "Email about the partial refund",
   refund_owed: "Email about the failed refund",
   refund_settled: "Email about the repayment",
 };

@@ -43,11 +43,14 @@ UNUSED = (  # by the shop
     "payment.card_saved.v1",
     "payment.partially_refunded.v1",
     "payment.refund_rejected.v1",
-    "payment.externally_refunded.v1",
     "payment.dispute_opened.v1",
     "payment.dispute_closed.v1",
 )
-WITH_OPERATOR = ("payment.refund_owed.v1", "payment.refund_settled.v1")  # a dead letter would hide the mutant
+WITH_OPERATOR = (  # a dead letter would hide the mutant, or no rule derives the event from a row
+    "payment.refund_owed.v1",
+    "payment.refund_settled.v1",
+    "payment.externally_refunded.v1",
+)
 NAMED_ELSEWHERE = {"payment_token": 15}  # no row keeps it
 LEFT_OUT_NAMED = {"payment.action_required.v1": (12, 16)}  # the payment has left that state when the order has expired
 LEFT_OUT_HARMS = {
