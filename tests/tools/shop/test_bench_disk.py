@@ -1,8 +1,8 @@
 """`quicksand bench --disk-delay`: the delay reaches the primary, and does not outlast the run."""
 
 import pytest
-from outside.waiting import eventually
 
+from outside.waiting import eventually
 from shop.bench import disk
 
 SETTINGS = "SELECT current_setting('commit_delay'), current_setting('commit_siblings')"
