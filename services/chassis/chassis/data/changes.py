@@ -12,6 +12,7 @@ named `session`, because callers may pass it by keyword. It is the same object.
 
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property, partial
@@ -21,6 +22,7 @@ from uuid import UUID, uuid4
 
 from sqlalchemy import Row
 from sqlalchemy.ext.asyncio import AsyncSession
+from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data.aggregate import Aggregate, Base
 from chassis.data.cluster import Clock
@@ -54,6 +56,13 @@ class Cause:
 # `Transaction`, typed as `Any` because this module does not import that subclass of `Changes`.
 Rule = Callable[[Any, Sequence["Changes"]], Awaitable[Mapping["Changes", Exception]]]
 Listener = Callable[["Changes"], None]
+APPLIED = "chassis:applied"  # in a draft's `InstanceState.info`: its transition table has decided whether it is saved
+
+
+def _values_of(row: Aggregate) -> list[Any]:
+    """Return the columns' values. Lists and dicts are copied, because they may be changed in place."""
+    values = map(vars(row).get, row.__mapper__.columns.keys())
+    return [deepcopy(value) if isinstance(value, list | dict) else value for value in values]
 
 
 class Changes(ABC):
@@ -139,14 +148,24 @@ class Changes(ABC):
     ) -> AggregateT:
         """Return the locked row or, if it does not exist, an unsaved draft with these `fields`.
 
-        The draft is saved only by `create`, or by its first transition in `StateMachine.apply`.
+        The draft is saved only by `create`, or by its first transition in `StateMachine.apply`. If it is changed, and
+        passed to neither, `LookupError` is raised before the commit.
         """
         if (row := await self.locked(model, id_)) is None:
             row = model(id=id_, **fields)
             if parent := parent_of(row):  # read it, because a parent must not be locked after its child
                 for stored in (await self.find(parent, [row.subject])).values():
                     row.partition = fields.get("partition", stored.partition)
+            self._validate_later(partial(self._require_saved, row, _values_of(row)))
         return row
+
+    def _require_saved(self, draft: Aggregate, drafted: list[Any]) -> None:
+        state = instance_state(draft)
+        if state.transient and not (self.has(draft) or APPLIED in state.info) and _values_of(draft) != drafted:
+            raise LookupError(
+                f"{type(draft).__name__} {draft.id} does not exist, so the change to its draft would be lost: save the"
+                " draft with `create`, or get the row with `locked` and test for None"
+            )
 
     @abstractmethod
     def create[AggregateT: Aggregate](self, row: AggregateT) -> AggregateT:
@@ -234,8 +253,11 @@ class Changes(ABC):
             self._deferred[hook] = None
         self._undo.append(undo)
         if validate:
-            self._validations[validate] = None
-            self._undo.append(partial(self._validations.pop, validate, None))
+            self._validate_later(validate)
+
+    def _validate_later(self, validate: Callable[[], None]) -> None:
+        self._validations[validate] = None
+        self._undo.append(partial(self._validations.pop, validate, None))
 
     def check(self, rule: Rule) -> None:
         """Register a rule that can reject these changes just before they are written.

@@ -11,9 +11,10 @@ from enum import Enum
 from typing import Any, ClassVar, get_args
 
 from sqlalchemy.orm import Mapped
+from sqlalchemy.orm.attributes import instance_state
 
 from chassis.data.aggregate import Aggregate
-from chassis.data.changes import Changes
+from chassis.data.changes import APPLIED, Changes
 from chassis.data.errors import ParkError
 
 
@@ -73,6 +74,8 @@ class StateMachine(Aggregate):
         `KeyError` if the table lacks the event's class.
         """
         state = self.status if session.has(self) else None
+        if state is None:
+            instance_state(self).info[APPLIED] = True
         verdict = self.transitions[state, type(event)]
         if verdict is Verdict.PARK:
             reason = getattr(event, "reason", "")
