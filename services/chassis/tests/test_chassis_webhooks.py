@@ -57,7 +57,7 @@ class Courier(StandardSender):
         sent = json.loads(body)
         if sent["type"] == "foreign":
             return None
-        created = datetime.fromisoformat(sent["timestamp"])
+        created = datetime.fromisoformat(sent["timestamp"]) if sent["timestamp"] else datetime.now(UTC)
         return Delivery(headers["webhook-id"], created, sent["type"], UUID(sent["data"]["id"]), sent["data"])
 
 
@@ -194,7 +194,38 @@ async def test_a_delivery_takes_effect_once_however_often_it_is_replayed(site: S
     assert (row["id"].version, *row[1:]) == (7, "webhook:courier", "parcel.moved", subject, 3)
     assert (counted("handled"), counted("duplicate")) == (before[0] + 1, before[1] + 2)
     assert await site.post(body, signed(body, "msg_2")) == (200, "handled")
-    assert site.checkouts == 4
+    assert site.checkouts == 4 * 2  # the transaction, and the search for an earlier attempt
+
+
+async def test_a_redelivery_is_recognized_although_its_time_is_that_of_the_attempt(site: Site) -> None:
+    subject = uuid7()
+    body, other = (body_of(word, subject=subject, timestamp=None) for word in ("sent", "arrived"))
+    assert [(await site.post(each))[1] for each in (body, body, other)] == ["handled", "duplicate", "handled"]
+    assert await site.post(body, signed(body, "msg_2")) == (200, "handled")
+    assert await site.written() == 3
+
+
+@pytest.mark.parametrize("serializable", [False, True])
+async def test_such_a_redelivery_waits_for_the_first_attempt_on_another_instance(
+    lone_settings: DatabaseSettings, lone_sql: Sql, *, serializable: bool
+) -> None:
+    async with AsyncExitStack() as stack:
+        sites = [
+            Site(Database(lone_settings.model_copy(update={"serializable": serializable})), lone_sql, stack)
+            for _ in range(2)
+        ]
+        for each in sites:
+            stack.push_async_callback(each.database.close)
+            await each.serve()
+        body, posts = body_of(timestamp=None), []
+
+        async def redeliver(_: Transaction) -> None:
+            posts.append(asyncio.create_task(sites[1].post(body)))
+            await sites[0].waits(1)
+
+        sites[0].acts.append(redeliver)
+        assert [await sites[0].post(body), await posts[0]] == [(200, "handled"), (200, "duplicate")]
+        assert await sites[0].written() == 1
 
 
 async def test_the_tools_tell_a_webhook_from_an_event(site: Site) -> None:

@@ -1,15 +1,17 @@
 """Deduplicates webhooks through the table `inbox`, in the transaction that handles them.
 
-The inbox also holds consumed events. A webhook's row differs by its source `webhook:<sender>` and its sequence 0. A
-duplicate increments `seen`: that write makes its response wait until the original's commit has reached the standby.
+The inbox also holds consumed events. A webhook's row differs by its source `webhook:<sender>`, and its `sequence` is a
+checksum of the body. A duplicate increments `seen`: that write makes its response wait until the original's commit has
+reached the standby.
 """
 
+import zlib
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
 from sqlalchemy import text
 
-from chassis.data import Transaction
+from chassis.data import Database, Transaction
 from chassis.data.ids import Lineage
 from chassis.messaging.publishing.outbox import Declared
 from chassis.schema.tables import INBOX_RETENTION_DAYS
@@ -24,9 +26,13 @@ MAX_AGE = timedelta(days=INBOX_RETENTION_DAYS - 1)
 MAX_AHEAD = timedelta(days=1)
 
 RECORD = text("""
-    INSERT INTO inbox (id, source, type, subject, sequence) VALUES (:id, :source, :type, :subject, 0)
+    INSERT INTO inbox (id, source, type, subject, sequence) VALUES (:id, :source, :type, :subject, :checksum)
     ON CONFLICT (id) DO UPDATE SET seen = inbox.seen + 1
     RETURNING seen, now() AS now
+""")
+LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:hash, :checksum))")
+FIRST_ATTEMPT = text("""
+    SELECT id FROM inbox WHERE subject = :subject AND sequence = :checksum AND right(CAST(id AS text), 22) = :hash
 """)
 
 
@@ -43,10 +49,26 @@ def id_of(sender: str, delivery: Delivery) -> UUID:
     return hashed_uuid7(delivery.created, sender, delivery.id)
 
 
-async def record(transaction: Transaction, id_: UUID, sender: str, delivery: Delivery) -> bool:
+async def first_id(database: Database, transaction: Transaction, id_: UUID, delivery: Delivery, body: bytes) -> UUID:
+    """Return the id of an earlier attempt that differs only in `created`, or else `id_`. Waits for one in flight.
+
+    Some senders state only the attempt's time. The search has its own connection: under SERIALIZABLE, it would make
+    deliveries about other subjects conflict.
+    """
+    same = {"hash": str(id_)[-22:], "checksum": _checksum(body)}  # the hash is the id without its time
+    await transaction.access.fetch(LOCK, same)
+    rows = await database.upkeep.fetch(FIRST_ATTEMPT, same | {"subject": delivery.subject}, reset=False)
+    return next((row.id for row in rows), id_)
+
+
+def _checksum(body: bytes) -> int:
+    return zlib.crc32(body) >> 1  # the column is signed
+
+
+async def record(transaction: Transaction, id_: UUID, sender: str, delivery: Delivery, body: bytes = b"") -> bool:
     """Write a delivery's row, and return whether it is new. Waits for a transaction that has written the same row."""
     values = {"id": id_, "source": SOURCE + sender, "type": printable(delivery.type), "subject": delivery.subject}
-    [row] = await transaction.access.fetch(RECORD, values)
+    [row] = await transaction.access.fetch(RECORD, values | {"checksum": _checksum(body)})
     transaction.now = row.now
     transaction.state(Lineage).begin(id_, delivery.subject, service=transaction.state(Declared).service)
     return bool(row.seen == 1)

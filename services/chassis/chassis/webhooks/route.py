@@ -110,7 +110,7 @@ class Receiver:
             turn = self._subjects.setdefault(delivery.subject, asyncio.Lock())
             try:
                 async with asyncio.timeout(HANDLE_SECONDS), turn, self._slots.slot(delivery.subject):
-                    return await self._commit(request, id_, delivery)
+                    return await self._commit(request, id_, delivery, body)
             except (DomainError, HTTPException, IntegrityError) as error:
                 if isinstance(error, DomainError) and error.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
                     raise
@@ -146,14 +146,15 @@ class Receiver:
                 return
         raise RejectionError(403, "unverified", printable("; ".join(dict.fromkeys(reasons))))
 
-    async def _commit(self, request: Request, id_: UUID, delivery: Delivery) -> str:
+    async def _commit(self, request: Request, id_: UUID, delivery: Delivery, body: bytes) -> str:
         database, cause = shared_of(request).get(Database), Cause.new(request.state.correlation_id)
         async for attempt in database.retrying(database.systemic_seconds, idempotent=True):  # by the inbox
             with attempt:
                 if attempt.retry_state.attempt_number > 1:
                     TRANSACTION_RETRIES.labels("http").inc()
                 async with database.command(cause) as transaction:
-                    if fresh := await inbox.record(transaction, id_, self._sender.name, delivery):
+                    first = await inbox.first_id(database, transaction, id_, delivery, body)
+                    if fresh := await inbox.record(transaction, first, self._sender.name, delivery, body):
                         transaction.needs_tenant = True
                         async with transaction.atomic():
                             await self._handle(delivery, transaction)

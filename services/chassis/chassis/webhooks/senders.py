@@ -14,10 +14,10 @@ class SignatureError(Exception):
 
 @dataclass(frozen=True)
 class Delivery:
-    """One webhook. `id` and `created` identify it for deduplication, so they must be the same in every redelivery.
+    """One webhook. A redelivery is recognized by its `id`, together with `created` or with the same body.
 
-    `created` is when the sender's event happened, not the time of this attempt. `subject` is the id of our row that the
-    webhook is about. Raises `ValueError` for an empty `id` or `type`, or a `created` without a time zone.
+    `created` is when the sender's event happened, or else the time of this attempt. `subject` is the id of our row that
+    the webhook is about. Raises `ValueError` for an empty `id` or `type`, or a `created` without a time zone.
     """
 
     id: str
