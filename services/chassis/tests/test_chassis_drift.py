@@ -90,6 +90,38 @@ async def test_a_forgotten_migration_is_named_until_it_is_written(lodge):
     await lodge.deploys()
 
 
+@pytest.mark.parametrize(
+    ("stored", "declared", "lack", "repair"),
+    [
+        ("text", sa.Column("x", sa.Text, unique=True), r"a unique key on beds\(x\)", "ADD UNIQUE (x)"),
+        ("text", sa.Column("x", sa.Text, unique=True, index=True), r"a unique key on beds\(x\)", "ADD UNIQUE (x)"),
+        ("numeric(9, 2)", sa.Column("x", sa.Numeric(9, 3)), "the decimals of beds.x", "ALTER x TYPE numeric(9, 3)"),
+        ("int", sa.Column("x", sa.Numeric), "the decimals of beds.x", "ALTER x TYPE numeric(9, 2)"),
+        ("bigint", sa.Column("x", sa.Float), "the decimals of beds.x", "ALTER x TYPE float8"),
+        ("date", sa.Column("x", sa.DateTime), "the time of day of beds.x", "ALTER x TYPE timestamptz"),
+    ],
+)
+async def test_a_table_that_would_accept_duplicates_or_round_values_is_rejected(lodge, stored, declared, lack, repair):
+    lodge.migration("0002_beds", f"CREATE TABLE beds (id int PRIMARY KEY, x {stored}, UNIQUE (id, x))")
+    sa.Table("beds", lodge.registry.metadata, declared)
+    assert await asyncio.to_thread(upgrade, "lodge", Database(lodge.settings)) is None
+    await lodge.is_rejected(f"lacks {lack}, .* new-migration lodge")
+    lodge.migration("0003_repair", f"ALTER TABLE beds {repair}", after="0002")
+    await lodge.deploys()
+
+
+async def test_a_stricter_key_a_view_and_a_newer_schema_are_no_drift(lodge):
+    lodge.migration("0002_key", "CREATE UNIQUE INDEX one_name ON rooms (lower(name))")
+    lodge.migration("0003_view", "CREATE VIEW names AS SELECT name FROM rooms", after="0002")
+    for name in ("rooms", "names"):
+        sa.Table(name, lodge.registry.metadata, sa.Column("name", sa.Text, unique=True))
+    await lodge.deploys()
+    newer = lodge.migration("0004_no_key", "DROP INDEX one_name", after="0003")
+    await asyncio.to_thread(upgrade, "lodge", Database(lodge.settings))
+    newer.unlink()
+    await lodge.deploys()
+
+
 async def test_a_contract_migration_is_not_applied_for_code_that_could_not_start_after_it(lodge):
     lodge.migration("0002_suites", "ALTER TABLE rooms RENAME TO suites", compatible_from="0002")
     lodge.model("suites")

@@ -12,6 +12,7 @@ from quicksand.dev.scaffold import enums
 from quicksand.dev.scaffold.column_types import stored_as
 
 MANUAL = "manual step: "
+NEW_ROWS = "the new {} of {} applies to every write, also of older code. For the existing rows, validate it later"
 CHECKS = sa.text("""
     SELECT conname AS name, pg_get_expr(conbin, conrelid, true) AS condition
     FROM pg_constraint WHERE contype = 'c' AND conrelid = to_regclass(quote_ident(:table)) ORDER BY conname
@@ -26,17 +27,24 @@ LITERAL = r"'(?:[^']|'')*'"
 PROBE = "chassis_probe"  # the name of a temporary constraint, added to see how Postgres prints a condition
 
 
+class NewCheck(ops.ExecuteSQLOp):
+    """Adds a CHECK constraint, which may use a column of the same migration."""
+
+
 def changes(
     connection: sa.Connection, models: sa.MetaData, ignored: Collection[str]
 ) -> tuple[list[ops.MigrateOperation], list[str]]:
-    """Return operations that widen CHECK constraints for new states and enum members, and notes for the author."""
+    """Return operations that add CHECK constraints or widen them for new members, and notes for the author."""
     operations: list[ops.MigrateOperation] = []
     notes: list[str] = []
     for (_, name), key in sorted(sa.inspect(connection).get_multi_pk_constraint().items()):
         if name not in models.tables or name in ignored:
             continue
         table = _Table(connection, models.tables[name])
-        notes += [*table.changed_key(key["constrained_columns"]), *table.new_checks(), *table.rejected_members()]
+        notes += [*table.changed_key(key["constrained_columns"]), *table.rejected_members()]
+        for statement, replaced in table.new_checks():
+            operations.append(NewCheck(statement.replace(":", r"\:")))
+            notes += [NEW_ROWS.format("check", name), *replaced]
         for column, members, statement in table.new_members():
             if any(_states(column)) or stored_as(column.type).create_constraint:
                 # Escape colons, which SQLAlchemy takes for bind parameters.
@@ -86,8 +94,8 @@ class _Table:
                 " and ADD PRIMARY KEY USING INDEX"
             )
 
-    def new_checks(self) -> Iterator[str]:
-        """Yield a note for each CHECK constraint that the model has and the database lacks."""
+    def new_checks(self) -> Iterator[tuple[str, list[str]]]:
+        """Yield a statement and its notes for each CHECK constraint that the model has and the database lacks."""
         declared = {each for owner in (self._model, *self._model.columns) for each in owner.constraints}
         # Checks that an enum type created are compared in `new_members` instead.
         checks = [each for each in declared if isinstance(each, sa.CheckConstraint) and not each._type_bound]  # noqa: SLF001  as Alembic does
@@ -101,12 +109,8 @@ class _Table:
         for check, condition in conditions.items():
             if normalized[check] not in self._stored.values():
                 name = check.name if isinstance(check.name, str) else None
-                yield (
-                    f"{MANUAL}{self._model} lacks a check. Once its rows and the running code satisfy it, put into a"
-                    f" migration, and validate it in a later one: {self._statement(name, condition)}"
-                )
-                if name not in self._stored:
-                    yield from self._maybe_replaced(condition, undeclared)
+                replaced = [] if name in self._stored else [*self._maybe_replaced(condition, undeclared)]
+                yield self._statement(name, condition), replaced
 
     def _maybe_replaced(self, condition: str, undeclared: set[str]) -> Iterator[str]:
         """Yield a note for each check that is only in the database (`undeclared`) and uses a column of `condition`."""

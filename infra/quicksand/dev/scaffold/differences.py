@@ -25,10 +25,7 @@ from quicksand.dev.scaffold.constraints import MANUAL
 from quicksand.dev.scaffold.renames import Intent
 
 DIALECT: Any = postgresql.dialect(paramstyle="named")  # type: ignore[no-untyped-call]  # SQLAlchemy's own
-UNCHECKED = MANUAL + (
-    "a new constraint of {0} is left out, because checking it locks the table: add it as NOT VALID, or declare a unique"
-    " index"
-)
+REPLACED = MANUAL + "a foreign key of {0} differs from the model's: drop it in a migration, and add the new one"
 UNUSED = "{0} is in no model, and stays. If nothing uses it any more: --drop {0}"
 
 
@@ -76,10 +73,14 @@ class Differences:
         for operation in proposed:
             if isinstance(operation, ops.AlterColumnOp) and operation.modify_type is not None:
                 differences._retype(connection, operation)
+            if isinstance(operation, ops.CreateForeignKeyOp) and _replaces_key(operation, proposed):
+                differences.notes.append(REPLACED.format(operation.source_table))
+                continue
             try:
                 differences._add(operation, new, drop=intent.drop)
             except StackError as error:
                 problems.append(str(error))
+        differences.operations.sort(key=lambda each: isinstance(each, constraints.NewCheck))  # after their columns
         differences.notes = [each for each in differences.notes if each not in map(UNUSED.format, by_triggers)]
         for name in intent.drop:
             if name not in map(_dropped, differences.operations):
@@ -109,8 +110,14 @@ class Differences:
                 self.notes.append(UNUSED.format(operation.table_name))
             case ops.DropColumnOp():
                 self._keep_unused_column(operation.table_name, operation.to_column())
-            case ops.AddConstraintOp():
-                self.notes.append(UNCHECKED.format(operation.to_constraint().table.name))
+            case ops.CreateForeignKeyOp():
+                operation.kw["postgresql_not_valid"] = True
+                self.operations.append(operation)
+                self.notes.append(constraints.NEW_ROWS.format("foreign key", operation.source_table))
+            case ops.CreateUniqueConstraintOp():
+                self.operations.append(operation)
+                self.contracts = True
+                self.notes.append(f"if {operation.table_name} is large, declare a unique Index, and not a constraint")
 
     def _create(self, operation: ops.CreateTableOp, new_tables: Collection[str]) -> None:
         self.operations.append(operation)
@@ -167,6 +174,16 @@ class Differences:
     def _allow_null(self, table: str, column: str) -> None:
         self.operations.append(ops.AlterColumnOp(table, column, modify_nullable=True))
         self.notes.append(f"older code can now read NULL from {table}.{column}: if it cannot, delete compatible_from")
+
+
+def _replaces_key(new: ops.CreateForeignKeyOp, operations: Collection[ops.MigrateOperation]) -> bool:
+    """Whether the database has another foreign key on these columns, which a migration may have chosen on purpose."""
+    old = (each.reverse() for each in operations if isinstance(each, ops.DropConstraintOp))
+    return any(
+        isinstance(key, ops.CreateForeignKeyOp)
+        and (key.source_table, key.local_cols) == (new.source_table, new.local_cols)
+        for key in old
+    )
 
 
 def _changed_indexes(operations: Collection[ops.MigrateOperation]) -> Iterator[str]:

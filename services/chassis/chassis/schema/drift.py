@@ -1,6 +1,7 @@
 """Finds *drift* from a forgotten migration: tables and columns that a service's models have and its database lacks.
 
-Only names are compared. Extra tables and columns in the database are not drift, so older code runs on a newer schema.
+Besides names, it compares what Postgres would not reject by itself: duplicates without a unique key, and values that a
+column's type rounds. Extra tables and columns in the database are not drift, so older code runs on a newer schema.
 """
 
 import importlib
@@ -9,7 +10,7 @@ import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import redirect_stdout, suppress
 
-from sqlalchemy import Table, text
+from sqlalchemy import DateTime, Float, Numeric, Table, UniqueConstraint, text
 
 from chassis import engines
 from chassis.data.driver.internals import is_temporary
@@ -17,13 +18,21 @@ from chassis.data.orm import other_bases
 from chassis.data.orm.registries import registry_of
 
 # Lists the columns of each table and view, under the qualified name, and also the plain name if on the search path.
+# A table's list goes on with a line `COLUMN\tTYPE` for each column, and `\tCOLUMN\tCOLUMN..` for each unique key.
 CATALOG = text("""
-    SELECT name, ARRAY(SELECT CAST(attname AS text) FROM pg_attribute WHERE attrelid = pg_class.oid)
+    SELECT name, ARRAY(
+        SELECT CAST(attname AS text) FROM pg_attribute WHERE attrelid = pg_class.oid
+        UNION ALL SELECT attname || chr(9) || format_type(atttypid, atttypmod) FROM pg_attribute
+            WHERE attrelid = pg_class.oid AND relkind IN ('r', 'p')
+        UNION ALL SELECT chr(9) || array_to_string(ARRAY(
+            SELECT attname FROM pg_attribute WHERE attrelid = indrelid AND attnum = ANY (indkey[0 : indnkeyatts - 1])
+        ), chr(9)) FROM pg_index WHERE indrelid = pg_class.oid AND indisunique)
     FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace, unnest(ARRAY[
         nspname || '.' || relname, CASE WHEN pg_table_is_visible(pg_class.oid) THEN CAST(relname AS text) END]) AS name
     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND name IS NOT NULL
 """)
 MAX_NAMED = 3
+INTEGERS = ("smallint", "integer", "bigint")
 
 Catalog = Mapping[str, Sequence[str]]
 
@@ -37,9 +46,9 @@ def import_models(service: str) -> None:
 def find(service: str, catalog: Catalog, exempt_sql: str = "") -> str | None:
     """Return an error message if the models need what the database lacks, except for names in `exempt_sql`."""
     missing = [
-        f"the column {table.fullname}.{column}" if column else f"the table {table.fullname}"
-        for table, column in _missing(service, catalog)
-        if not re.search(rf"(?<!\w){re.escape(column or table.name)}(?!\w)", exempt_sql, re.IGNORECASE)
+        what
+        for name, what in _missing(service, catalog)
+        if not re.search(rf"(?<!\w){re.escape(name)}(?!\w)", exempt_sql, re.IGNORECASE)
     ]
     if not missing:
         return None
@@ -51,7 +60,8 @@ def find(service: str, catalog: Catalog, exempt_sql: str = "") -> str | None:
     )
 
 
-def _missing(service: str, catalog: Catalog) -> Iterator[tuple[Table, str | None]]:
+def _missing(service: str, catalog: Catalog) -> Iterator[tuple[str, str]]:
+    """Yield the name of each table or column that differs, and what is missing."""
     registry = registry_of(importlib.import_module(service).__path__[0])
     # Report a missing table only if the service declares it, or if it references a table that the service declares. A
     # library may declare tables that this service does not use.
@@ -61,8 +71,30 @@ def _missing(service: str, catalog: Catalog) -> Iterator[tuple[Table, str | None
     own_names = {table.fullname for table in own if isinstance(table, Table)} | others.keys()
     for name, table in sorted({**others, **registry.metadata.tables}.items()):
         if name in catalog:
-            yield from ((table, column.name) for column in table.columns if column.name not in catalog[name])
+            absent = [column.name for column in table.columns if column.name not in catalog[name]]
+            yield from ((column, f"the column {name}.{column}") for column in absent)
+            if not absent and not table.schema:  # another schema is another application's
+                yield from ((table.name, what) for what in _unenforced(table, catalog[name]))
             continue
         is_own = own_names & {name, *(key.target_fullname.rpartition(".")[0] for key in table.foreign_keys)}
         if is_own and not is_temporary(table):
-            yield table, None
+            yield table.name, f"the table {name}"
+
+
+def _unenforced(table: Table, lines: Sequence[str]) -> Iterator[str]:
+    """Yield the unique keys and the precision that a table lacks. An index on an expression counts as any key."""
+    types = dict(line.split("\t", 1) for line in lines if line.find("\t") > 0)
+    keys = [{*line.split("\t")} - {""} for line in lines if line.startswith("\t")]
+    declared = [each.columns for each in table.constraints if isinstance(each, UniqueConstraint)]
+    for columns in [*declared, *(index.columns for index in table.indexes if index.unique)] if types else ():
+        names = [column.name for column in columns]
+        if not any(key <= {*names} for key in keys):
+            yield f"a unique key on {table.name}({', '.join(names)})"
+    for column in table.columns:
+        stored, wanted = types.get(column.name, ""), column.type
+        if isinstance(wanted, Numeric | Float):
+            scale, limit = getattr(wanted, "scale", None), re.fullmatch(r"numeric\(\d+,(\d+)\)", stored)
+            if (stored in INTEGERS and scale != 0) or (limit and (scale or 0) > int(limit[1])):
+                yield f"the decimals of {table.name}.{column.name}"
+        elif isinstance(wanted, DateTime) and stored == "date":
+            yield f"the time of day of {table.name}.{column.name}"

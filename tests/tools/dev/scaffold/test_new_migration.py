@@ -204,7 +204,6 @@ def test_a_column_leaves_in_two_steps_and_only_when_it_is_named(draft):
         (rooms(note=sa.Column(sa.Integer)), "the type of rooms.note is not changed"),
         (rooms(note=sa.Column(sa.String, nullable=False)), "rooms.note stays nullable"),
         (rooms(name=sa.Column(sa.String, primary_key=True)), "the primary key of rooms is (id), not (id, name)"),
-        (rooms(sa.UniqueConstraint("name")), "a new constraint of rooms is left out"),
         (sa.MetaData(), "--drop rooms"),
     ],
 )
@@ -233,6 +232,21 @@ def test_a_mistake_is_named_and_nothing_is_written(draft, tmp_path, models, opti
     with pytest.raises(StackError, match=error):
         draft(models, **options)
     assert len([*tmp_path.glob("inn/migrations/0*")]) == 1
+
+
+async def test_new_constraints_are_enforced(draft, database_address):
+    twin = sa.Column(sa.Integer, sa.ForeignKey("rooms.id"))
+    models = rooms(sa.UniqueConstraint("name"), sa.CheckConstraint("twin <> id"), twin=twin)
+    await asyncio.to_thread(draft, models)
+    with pytest.raises(asyncpg.UniqueViolationError):
+        await value_of(database_address, "INSERT INTO rooms (id, name) VALUES (2, 'blue')")
+    with pytest.raises(asyncpg.ForeignKeyViolationError):
+        await value_of(database_address, "INSERT INTO rooms (id, name, twin) VALUES (2, 'red', 9)")
+    with pytest.raises(asyncpg.CheckViolationError):
+        await value_of(database_address, "UPDATE rooms SET twin = id")
+    cascading = rooms(twin=sa.Column(sa.Integer, sa.ForeignKey("rooms.id", ondelete="CASCADE")))
+    file, [note] = await asyncio.to_thread(draft, cascading)
+    assert (file, note.startswith("manual step: a foreign key of rooms differs")) == (None, True)
 
 
 def test_a_type_is_widened_only_without_a_rewrite(draft, database_address):
@@ -268,15 +282,14 @@ async def test_a_text_enum_gets_a_longer_member_and_keeps_the_old_ones(draft, da
         await value_of(database_address, "INSERT INTO beds VALUES ('tiny')")
 
 
-def test_the_statements_of_manual_steps_bring_the_checks_to_the_models(draft, by_hand):
+def test_a_migration_and_a_manual_step_bring_the_checks_to_the_models(draft, by_hand):
     by_hand("ALTER TABLE rooms ADD CHECK (note IN ('a', 'b')), ADD CONSTRAINT low CHECK (id < 9)")
     checks = [sa.CheckConstraint("name != ''"), sa.CheckConstraint(sa.column("id") < 99, name="low")]
     name = sa.Column(sa.String, sa.CheckConstraint("name NOT LIKE 'x%'"), nullable=False)
     models = rooms(*checks, name=name, note=sa.Column(sa.Enum("a", "b", "c", native_enum=False)))
-    file, notes = draft(models)
-    assert (file, len(notes)) == (None, 3)
-    for note in notes:
-        by_hand(note[note.index("ALTER TABLE") :])
+    file, [*_, manual] = draft(models)
+    assert file.read_text().count("NOT VALID") == 2
+    by_hand(manual[manual.index("ALTER TABLE") :])
     assert draft(models) == (None, [])
 
 
