@@ -50,6 +50,7 @@ from chassis.http import (
     Http,
     ServiceRoute,
     anonymous,
+    cacheable,
     idempotent,
 )
 from chassis.http.middleware import MAX_BODY_BYTES
@@ -140,6 +141,22 @@ def of_class(rest: str, paging: Annotated[Paging, Depends()]) -> list[Paging | s
 def template(request: Request):
     pages = DictLoader({"page": "{{ request.state.model }} {{ url_for('template').path }}"})
     return Jinja2Templates(env=Environment(loader=pages, autoescape=True)).TemplateResponse(request, "page")
+
+
+@router.get("/origin")
+def origin(request: Request):
+    return f"{request.client.host} {request.url_for('origin').scheme}"
+
+
+@router.get("/cached/mine")
+def mine(request: Request):
+    return cacheable(request, b"{}", 5)
+
+
+@router.get("/cached/public")
+@anonymous
+def public(request: Request):
+    return cacheable(request, b"{}", 5)
 
 
 @router.get("/lines")
@@ -286,6 +303,7 @@ WORKS = {
     "GET /models?word=a": ({"headers": {"word": "b", "Cookie": "word=c"}}, 200, "abc"),
     "GET /class/a/b?size=2": ({}, 200, '["a/b",{"size":2}]'),
     "GET /template": ({}, 200, "loaded /template"),
+    "GET /origin": ({}, 200, "127.0.0.1 http"),
     "GET /lines": ({}, 200, '{"word":"a"}\n'),
     "GET /mixed": ({}, 200, "1"),
     "POST /mixed": ({}, 200, "1"),
@@ -326,6 +344,18 @@ async def test_a_feature_works(client, lone_sql, line):
     assert expected in await response.text()
     assert response.status == status
     assert await lone_sql.fetchval("SELECT count(*) FROM things") == (expected == "made")
+
+
+async def test_a_request_has_the_clients_address_and_scheme_as_the_edge_has_appended_them(client):
+    sent = [("X-Forwarded-For", "10.0.0.1, 10.0.0.2"), ("X-Forwarded-Proto", "http")]
+    appended = [("X-Forwarded-For", "192.0.2.7"), ("X-Forwarded-Proto", "https")]
+    response = await client.get("/origin", headers=[*sent, *appended])
+    assert await response.json() == "192.0.2.7 https"
+
+
+async def test_a_shared_cache_may_keep_only_the_response_of_an_anonymous_route(client):
+    found = [(await client.get(f"/cached/{name}")).headers["Cache-Control"] for name in ("mine", "public")]
+    assert found == ["private, no-cache", "public, max-age=5"]
 
 
 async def test_middleware_runs(client):

@@ -10,13 +10,13 @@ from chassis.http.problems import JSON
 
 
 def cacheable(request: Request, body: bytes, seconds: int) -> Response:
-    """Return the JSON `body` with an ETag, for shared caches to keep for `seconds`. Use it only for public data.
+    """Return the JSON `body` with an ETag, for shared caches to keep for `seconds` if the route is `@anonymous`.
 
-    The response is 304 if `If-None-Match` matches. If the request has a consistency token (the client wants to read its
-    own write), the response is marked private, because shared caches ignore that token.
+    The response is 304 if `If-None-Match` matches. It is marked private if the request has a caller, or a consistency
+    token (the client wants to read its own write), because shared caches ignore both.
     """
     etag = f'"{hashlib.blake2b(body, digest_size=12).hexdigest()}"'
-    own = HEADER in request.headers
+    own = HEADER in request.headers or hasattr(request.state, "caller")
     headers = {"ETag": etag, "Cache-Control": "private, no-cache" if own else f"public, max-age={seconds}"}
     known = request.headers.get("If-None-Match", "").split(",")
     if any(each.strip().removeprefix("W/") in ("*", etag) for each in known):  # weak comparison, as the RFC demands

@@ -47,6 +47,21 @@ class StartContext:
         await self._app(scope, receive, send)
 
 
+class Forwarded:
+    """Gives a request its client's address and scheme. The edge appends them, and earlier values may be forged."""
+
+    def __init__(self, app: ASGIApp) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        for name, value in scope.get("headers", ()):
+            if name == b"x-forwarded-for":
+                scope["client"] = value.rpartition(b",")[2].strip().decode("latin-1"), 0
+            elif name == b"x-forwarded-proto":
+                scope["scheme"] = "https" if value.lower() == b"https" else "http"
+        await self._app(scope, receive, send)
+
+
 class Telemetry:
     """Binds the correlation id (from the request, if it is a UUID), and measures durations by route template."""
 

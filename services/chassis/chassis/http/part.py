@@ -18,7 +18,15 @@ from chassis.http.checks import check_handlers, check_routers
 from chassis.http.commands import Commands
 from chassis.http.failures import Failures
 from chassis.http.keys import TokenSettings
-from chassis.http.middleware import OWN_BODY_LIMIT, BodyLimit, LifespanState, OuterBodyLimit, StartContext, Telemetry
+from chassis.http.middleware import (
+    OWN_BODY_LIMIT,
+    BodyLimit,
+    Forwarded,
+    LifespanState,
+    OuterBodyLimit,
+    StartContext,
+    Telemetry,
+)
 from chassis.http.streams import MAX_STREAMS, Streaming, Streams
 from chassis.runtime import BaseProcessSettings, HeadAsGet, Part, Server, Shared, Stage
 from chassis.runtime.health import Health
@@ -127,6 +135,7 @@ def create_api(
         redirect_slashes=False,
         telemetry={"tracing": False, "metrics": False, "logs": False},  # chassis.http.middleware does this
         middleware=[
+            Middleware(Forwarded),
             Middleware(Telemetry, failures),
             *shared.get(Admission).middleware,
             *([Middleware(OuterBodyLimit, exempt, routes), *middleware] if middleware else []),

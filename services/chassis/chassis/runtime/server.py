@@ -35,7 +35,7 @@ class Server(uvicorn.Server):
                 ws="none",
                 lifespan="off",
                 access_log=False,
-                proxy_headers=False,  # no service uses the client's address
+                proxy_headers=False,  # it needs the proxies' addresses; see `chassis.http.middleware.Forwarded`
                 reset_contextvars=True,  # else a request can inherit context variables from the previous request
                 log_config=None,
                 timeout_graceful_shutdown=DRAIN_SECONDS,
