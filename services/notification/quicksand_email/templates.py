@@ -17,7 +17,6 @@ from jinja2 import (
     StrictUndefined,
     TemplateNotFound,
     TemplateSyntaxError,
-    select_autoescape,
 )
 
 from chassis.values import amount
@@ -74,13 +73,14 @@ class Templates:
         framed = files | custom if LAYOUT in custom else files.keys() - custom.keys()
         self._html: dict[str, str] = {kind: FROM_TEXT for kind in kinds if f"{kind}.txt" in framed}
         self._html |= {kind: f"{kind}.html" for kind in kinds if f"{kind}.html" in self._sources}
-        self._environment = Environment(
+        self._environment = Environment(  # noqa: S701  for plain text
             loader=FunctionLoader(self._sources.get),
             undefined=StrictUndefined,
-            autoescape=select_autoescape(["html", "htm"]),
             keep_trailing_newline=True,
             auto_reload=False,
         )
+        # The part decides on escaping, and not the file, because both parts may include the same piece.
+        self._escaping = self._environment.overlay(autoescape=True)
         for name in self._sources:
             try:
                 self._environment.get_template(name)
@@ -122,7 +122,8 @@ class Templates:
 
     def _render(self, name: str, variables: dict[str, object]) -> str:
         try:
-            return self._environment.get_template(name).render(variables)
+            environment = self._escaping if name.endswith(".html") else self._environment
+            return environment.get_template(name).render(variables)
         except Exception as error:  # an expression in a template can raise anything
             raise self._explained(name, error) from error
 

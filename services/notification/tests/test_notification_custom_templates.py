@@ -140,3 +140,11 @@ def test_a_broken_template_stops_the_start_with_one_sentence(tmp_path):
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 1
     assert done.stderr == f"the email template {tmp_path / TEXT}, line 3, is wrong: 'amuont' is undefined\n"
+
+
+@pytest.mark.parametrize("piece", ["_to.txt", "_to.html"])
+def test_a_value_in_a_shared_piece_is_escaped_in_the_html_part_and_only_there(custom, piece):
+    include = f"{{% include '{piece}' %}}"
+    templates = custom({TEXT: f"Hello\n\n{include}", HTML: include, piece: "{{ email }}"})
+    _, text, html = sent(templates, "a&b@c.example")
+    assert (text.strip(), html.strip()) == ("a&b@c.example", "a&amp;b@c.example")
