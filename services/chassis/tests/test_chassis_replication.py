@@ -11,6 +11,7 @@ from chassis_calls import Call, ask, start
 from chassis_kit import EMPTY, Noted, Thing, connected, contract_of, envelope, eventually, make, round_trips
 from chassis_relays import Accepting, emitting
 from chassis_standby import WAITING, configure, value, with_standby
+from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 
@@ -242,3 +243,14 @@ async def test_the_events_of_an_acknowledged_commit_need_no_barrier(nodes, datab
     with round_trips() as sent:
         await getattr(relay, path)()
     assert (len(broker.events), len(sent), await value(nodes.primary, XID) - before) == (1, statements, commits)
+
+
+async def test_a_connection_gets_the_warning_of_a_cancelled_wait_whatever_the_servers_default(nodes):
+    await value(nodes.primary, f'ALTER DATABASE "{nodes.primary.name}" SET client_min_messages = error')
+    database = Database(nodes.primary)
+    try:
+        for _ in range(2):  # the second time after the connection's reset
+            assert await database.fetch(text("SHOW client_min_messages")) == [("notice",)]
+    finally:
+        await database.close()
+        await value(nodes.primary, f'ALTER DATABASE "{nodes.primary.name}" RESET client_min_messages')

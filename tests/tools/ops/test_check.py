@@ -15,7 +15,8 @@ from chassis.check import Finding, database, redis
 from chassis.check.findings import lines
 from chassis.data import Database, DatabaseSettings
 from chassis.data.cluster import Cluster
-from chassis.data.connect import PLANNER, Connector
+from chassis.data.connect import Connector
+from chassis.data.driver.pool import PLANNER
 from chassis.runtime.settings import SecretFile
 from chassis.schema.migrations import migrate, upgrade
 from outside.managed import WRITABLE, Postgres, open_directory, own_postgres, paste, pooler, run

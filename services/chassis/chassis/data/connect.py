@@ -26,7 +26,7 @@ from chassis.data.cluster import Cluster, query_state
 from chassis.data.driver.access import failed_connections
 from chassis.data.driver.compiled import dump_json
 from chassis.data.driver.internals import Connection, socket_of
-from chassis.data.driver.pool import PLANNER, SET_PLANNER, FairPool, replace
+from chassis.data.driver.pool import SESSION, SET_SESSION, FairPool, replace
 from chassis.data.driver.reports import execute_report
 from chassis.data.errors import DRIVER_ERRORS, is_serialization_failure, systemic_cause
 from chassis.data.settings import DatabaseSettings
@@ -98,7 +98,7 @@ class Connector:
         self._nodes = settings.nodes  # the node that last accepted a connection comes first
         self.primaries: Sequence[Node] = ()  # the current primary; `chassis.data.watch` keeps this up to date
         self._opened: dict[Node, WeakSet[asyncpg.Connection[Any]]] = defaultdict(WeakSet)
-        self._poolers: set[Node] = set()  # nodes behind PgBouncer, which rejects `PLANNER` as startup parameters
+        self._poolers: set[Node] = set()  # nodes behind PgBouncer, which rejects `SESSION` as startup parameters
         self._connecting = asyncio.Lock()
         self._failed: tuple[float, ConnectError] | None = None
 
@@ -179,7 +179,7 @@ class Connector:
             raise
 
     async def _log_in(self, node: Node, password: str, *, pooler: bool) -> asyncpg.Connection[Any]:
-        parameters = PLANNER | AT_BREAKPOINTS if breakpoints.expected() else PLANNER
+        parameters = SESSION | AT_BREAKPOINTS if breakpoints.expected() else SESSION
         name = {} if self._settings.serializable is False else {"application_name": SERIALIZABLE_CLIENT}
         try:
             connection = await self._connect(node, password, name if pooler else name | parameters)
@@ -188,7 +188,7 @@ class Connector:
                 raise NotOfferedError from error
             raise
         if pooler:
-            await _set_planner(connection, self._timeout(node))
+            await _set_session(connection, self._timeout(node))
         return connection
 
     async def _connect(self, node: Node, password: str, parameters: dict[str, str]) -> asyncpg.Connection[Any]:
@@ -239,11 +239,11 @@ class Connector:
         return connection
 
 
-async def _set_planner(connection: asyncpg.Connection[Any], seconds: float) -> None:
-    """Apply the planner's settings, with a timeout: a pooler without a free server connection makes this wait."""
+async def _set_session(connection: asyncpg.Connection[Any], seconds: float) -> None:
+    """Apply the session's settings, with a timeout: a pooler without a free server connection makes this wait."""
     limit = FairTimer(seconds, connection.terminate)
     try:
-        await connection.execute(SET_PLANNER)
+        await connection.execute(SET_SESSION)
     except BaseException:
         connection.terminate()
         raise

@@ -21,9 +21,11 @@ from chassis.telemetry.metrics import child
 # are in memory. By default the planner scans a small table whole, and a prepared statement keeps that plan while the
 # table grows. `chassis.data.driver.reports` allows sequential scans again for queries that read whole tables.
 PLANNER = {"jit": "off", "enable_seqscan": "off", "random_page_cost": "1.1"}
-SET_PLANNER = "; ".join(f"SET {name} = '{value}'" for name, value in PLANNER.items())
+# Postgres reports a cancelled wait for the standby only as a warning, which a server's default may suppress.
+SESSION = PLANNER | {"client_min_messages": "notice"}
+SET_SESSION = "; ".join(f"SET {name} = '{value}'" for name, value in SESSION.items())
 # Resets a connection's session. DISCARD ALL is not used, because it would also drop the prepared statements.
-RESET = f"RESET ALL; RESET ROLE; CLOSE ALL; DISCARD TEMP; SELECT pg_advisory_unlock_all(); {SET_PLANNER}"
+RESET = f"RESET ALL; RESET ROLE; CLOSE ALL; DISCARD TEMP; SELECT pg_advisory_unlock_all(); {SET_SESSION}"
 
 
 class FairPool(Pool):
