@@ -5,7 +5,7 @@ infra/compose/check-risks and in the chart's risks.yaml.
 """
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 
 from quicksand.base import backup_settings, env_file, heartbeat, login, text
@@ -90,12 +90,22 @@ def accepted() -> list[str]:
     return re.findall(r"[^ ,]+", env_file.setting(ACCEPT))
 
 
-def require_chosen(containers: Settings, *, has_postgres: bool = True, unencrypted: Collection[str] = ()) -> None:
+def require_chosen(
+    containers: Settings,
+    *,
+    has_postgres: bool = True,
+    unencrypted: Collection[str] = (),
+    further: Mapping[str, str] | None = None,
+) -> None:
     """Raise one `StackError` that lists each risk that is neither settled nor accepted.
 
     `containers` has each container's environment. `unencrypted` has the repairs of further plain-text connections.
+    `further` has the advice on each risk of the runtime, by name.
     """
-    found, names = dict(_open(containers, has_postgres=has_postgres, unencrypted=unencrypted)), accepted()
+    found, names = (
+        dict(_open(containers, has_postgres=has_postgres, unencrypted=unencrypted), **further or {}),
+        accepted(),
+    )
     # A leftover name would hide the loss of the setting that has settled its risk. Plain Compose sees less of TLS than
     # this function does, and may need that name.
     stale = [name for name in names if name not in {*found, PLAIN_TEXT.name}]

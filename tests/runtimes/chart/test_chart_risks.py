@@ -45,3 +45,20 @@ def test_one_message_lists_every_default_and_its_last_line_accepts_them() -> Non
 )
 def test_values_settle_and_open_risks(values: str, settled: str, opened: str) -> None:
     assert names(refusal(values)) == {*DEFAULTS.split(",")} - {*settled.split()} | {*opened.split()}
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        "ingress.enabled=true,ingress.host=shop.example",
+        "httpRoute.enabled=true,httpRoute.parentRefs[0].name=public,httpRoute.hostnames={shop.example}",
+        "edge.service.type=LoadBalancer,controlRoom.enabled=false",
+    ],
+)
+def test_the_development_secrets_are_published_only_by_name(values: str) -> None:
+    def errors(*more: str) -> str:
+        command = helm("template", values=(values, "edge.trustedProxies={10.1.0.0/16}", *more))
+        return subprocess.run(command, capture_output=True, text=True, check=False).stderr
+
+    assert "acceptRisks: [public-development]" in errors()
+    assert errors("acceptRisks={public-development}") == errors("existingSecret=quicksand") == ""

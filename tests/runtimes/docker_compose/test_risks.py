@@ -126,3 +126,25 @@ def test_development_has_no_question() -> None:
 def test_the_build_stops_no_command_of_quicksand(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(containers, "of", lambda _: {})
     assert of_plain_compose(**ComposeStack("risks").environment() | {"ENVIRONMENT": "production"}) == ""
+
+
+@pytest.mark.parametrize("address", [{}, {"host_ip": "192.0.2.1"}, {"host_ip": "::"}])
+def test_development_opens_a_port_to_other_hosts_only_by_name(
+    address: dict[str, str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    services = json.loads(compose_config("--profile", "*").stdout)["services"]
+    services["my-own"] = {"ports": [{"published": "80"}]}
+    preflight.check_private(services)
+    services["edge"]["ports"].append({"published": "443", **address})
+    with pytest.raises(StackError, match=r"port 443 of edge .* ACCEPT_RISKS=public-development"):
+        preflight.check_private(services)
+    monkeypatch.setenv("ACCEPT_RISKS", "public-development")
+    preflight.check_private(services)
+
+
+def test_production_on_an_engine_that_exposes_the_loopback_is_a_risk(monkeypatch: pytest.MonkeyPatch) -> None:
+    services = json.loads(compose_config("--profile", "*", ENVIRONMENT="production").stdout)["services"]
+    with pytest.raises(StackError, match="old-docker: other hosts"):
+        preflight.check_risks(services, is_exposed=True)
+    monkeypatch.setenv("ACCEPT_RISKS", ",".join([*DEFAULTS, "old-docker"]))
+    preflight.check_risks(services, is_exposed=True)

@@ -128,7 +128,8 @@ def release(shell, registry, pushed, directory):
     shell(f"tar --extract --file {package} quicksand/values-laptop.yaml")
     ingress = {"enabled": True, "className": "traefik", "host": HOST, "tlsSecret": "shop-tls"}
     edge = {"trustedProxies": [f"{layout.HOST_ADDRESS}/32"], "env": {"EDGE_HSTS": "max-age=60"}}
-    (directory / "own.yaml").write_text(json.dumps(pushed | {"ingress": ingress, "edge": edge}))
+    own = {"ingress": ingress, "edge": edge, "acceptRisks": ["public-development"]}
+    (directory / "own.yaml").write_text(json.dumps(pushed | own))
     (install,) = select("Install with Helm", "helm install")
     install = install.replace("infra/kubernetes/chart/", "quicksand/").replace("infra/kubernetes/chart", package)
     with ExitStack() as at_end:

@@ -42,6 +42,10 @@
 {{- if and (include "quicksand.hasControlRoom" .) (ne $values.edge.service.type "ClusterIP") }}
 {{- fail (printf "the control room has no login, and a %s would publish it: set controlRoom.enabled=false" $values.edge.service.type) }}
 {{- end }}
+{{- $isPublic := or $values.ingress.enabled $route.enabled (ne $values.edge.service.type "ClusterIP") }}
+{{- if and $isPublic (not $values.existingSecret) (not (has "public-development" $values.acceptRisks)) }}
+{{- fail "anyone who reaches the edge could sign an admin's token with the committed key: set existingSecret (docs/how-to/kubernetes.md#production), or acceptRisks: [public-development]" }}
+{{- end }}
 {{- range $name, $declared := $project.services }}
 {{- $env := (include "quicksand.service" (dict "root" $ "name" $name) | fromYaml).env }}
 {{- range $server, $prefix := dict "postgres" "QS_DATABASE" "rabbitmq" "QS_BROKER" "redis" "QS_REDIS" }}

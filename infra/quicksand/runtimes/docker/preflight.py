@@ -4,6 +4,7 @@ import json
 import os
 import shlex
 from collections.abc import Iterable, Mapping
+from ipaddress import ip_address
 from pathlib import Path
 
 from quicksand.base import backup_settings, env_file, heartbeat
@@ -13,7 +14,7 @@ from quicksand.base.ports import HOST, LOOPBACKS, require_free
 from quicksand.base.secret_files import secret_problem
 from quicksand.base.shared_secrets import DEFAULT, SHARED_SECRETS, SharedSecret
 from quicksand.runtimes import docker
-from quicksand.runtimes.docker import building, containers, ports
+from quicksand.runtimes.docker import building, containers, engine, ports
 from quicksand.runtimes.docker.images import Images
 from quicksand.stack import StackError, risks
 
@@ -25,6 +26,8 @@ COOKIE = "erlang/cookie"  # the brokers' shared secret on Kubernetes; it cannot 
 PRODUCTION = "production"
 DEVELOPMENT = "development"
 ENVIRONMENTS = (DEVELOPMENT, PRODUCTION)
+PUBLIC = "public-development"  # the name of a risk
+OLD_DOCKER = f"other hosts on this network reach the ports on {HOST}; upgrade to Docker {engine.FIXED_IN}"
 NODES = {"postgres-1-data", "postgres-2-data"}  # the volumes of the Postgres nodes
 
 
@@ -45,13 +48,27 @@ def check_all(project: str, variables: Mapping[str, str], chosen: Images) -> Non
     check_volumes(project)
     check_ports(project, variables, chosen)
     if environment() == PRODUCTION:
-        check_risks(configuration(variables, chosen)["services"])
+        check_risks(configuration(variables, chosen)["services"], is_exposed=bool(engine.exposure_warning()))
+    else:
+        check_private(configuration(variables, chosen)["services"])
 
 
-def check_risks(services: containers.Row) -> None:
-    """Raise `StackError` with the open choices of these Compose services."""
+def check_private(services: containers.Row) -> None:
+    """Reject a development stack that opens a port of the edge or a server to other hosts, unless that is accepted."""
+    for _, name, _ in () if PUBLIC in risks.accepted() else ports.PUBLISHED.values():
+        for port in services.get(name, {}).get("ports", []):
+            if not ip_address(port.get("host_ip") or "::").is_loopback:
+                raise StackError(
+                    f"port {port.get('published')} of {name} would open a development stack, with its public passwords"
+                    f" and keys, to other hosts: publish it on {HOST}, use production, or set {risks.ACCEPT}={PUBLIC}"
+                )
+
+
+def check_risks(services: containers.Row, *, is_exposed: bool = False) -> None:
+    """Raise `StackError` with the open choices of these Compose services. `is_exposed`: Docker opens their ports."""
     environments = {name: one.get("environment", {}) for name, one in services.items()}
-    risks.require_chosen(environments, has_postgres=not services["postgres-1"].get("profiles"))
+    further = {"old-docker": OLD_DOCKER} if is_exposed else {}
+    risks.require_chosen(environments, has_postgres=not services["postgres-1"].get("profiles"), further=further)
 
 
 def secrets_directory() -> Path:
