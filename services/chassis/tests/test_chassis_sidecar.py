@@ -11,7 +11,7 @@ from sqlalchemy import text
 from chassis.backfill import history, rebuild
 from chassis.backfill.options import BackfillError
 from chassis.data import Database
-from chassis.messaging import Contract
+from chassis.messaging import Contract, Event, emit
 from chassis.messaging.publishing.dropping import drop
 from chassis.schema import chassis_migrations, metrics
 from chassis.schema.days import rotate_days
@@ -55,6 +55,15 @@ async def sidecar(server, owner):
         await owner.execute(f"DELETE FROM {table}")  # noqa: S608  a constant
     async with running(server) as sidecar:
         yield sidecar
+
+
+async def test_a_handler_cannot_overtake_the_applications_events(sidecar):
+    class Counted(Event, type="item.counted.v1"): ...
+
+    async with sidecar.database.transaction("test") as transaction:
+        item = await subject_for(transaction, "item", 7)
+        with pytest.raises(TypeError, match="publish it with the SQL function emit_event"):
+            emit(transaction, item, Counted(subject=item.id))
 
 
 async def test_only_committed_events_are_published_with_the_contracts_fields(sidecar, app):

@@ -19,10 +19,11 @@ class Subject(Aggregate):
     """The aggregate of a sidecar's `Consumer`: one row for each `entity` and `key` of the application's events.
 
     The application never locks this row. A handler must publish with the SQL function `emit_event`, as the application
-    does, because the chassis' Python `emit` would overtake application events that have not reached the outbox yet.
+    does. The chassis' Python `emit` raises `TypeError`, because it would overtake the events that wait for the outbox.
     """
 
     __tablename__ = "chassis_subjects"
+    __no_emit__ = "it would overtake the application's events, so publish it with the SQL function emit_event"
 
     entity: Mapped[str]
     key: Mapped[str]

@@ -130,6 +130,8 @@ def emit(session: Changes, aggregate: Aggregate, event: Event) -> None:
     emit(changes, booking, BookingConfirmed.of(booking))
     ```
     """
+    if reason := getattr(aggregate, "__no_emit__", ""):
+        raise TypeError(f"{type(aggregate).__name__} cannot emit {event.type}: {reason}")
     data = dump(event)
     spaces = data.count(",") + data.count(":")  # Postgres' `jsonb` adds at most this many spaces
     if (size := size_bytes(data) + spaces + ATTRIBUTES_BYTES) > MAX_EVENT_BYTES:
