@@ -25,7 +25,7 @@ from quicksand.system.logs import described
 
 CGROUP = Path("/sys/fs/cgroup")
 BYTES_PER_PROCESS = 330 * 2**20  # a worker's memory, including its databases and their connections
-CONNECTIONS_PER_SERVICE = 4
+CONNECTIONS_PER_SERVICE = 5
 STOP_SECONDS = 60  # how long a worker may take to end its history and drop its databases
 ABORT_SECONDS = 2  # replaces STOP_SECONDS after a second Ctrl-C
 FREE_CONNECTIONS = "SELECT CAST(current_setting('max_connections') AS int) - count(*) FROM pg_stat_activity"

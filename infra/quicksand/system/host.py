@@ -23,6 +23,7 @@ class Host:
         self.instances: dict[str, Instance] = {}
         self.fakes = Fakes()
         self.warnings = logs.Warnings()  # of all runs in this process
+        self.sees_all_rows = False  # whether `World.databases` has prepared the connections
 
     def offline(self, service: str | None = None) -> AbstractContextManager[None]:
         """Return a context that allows connections only to Postgres, and records other attempts in `fakes.missing`."""

@@ -60,7 +60,7 @@ TABLES = """
 SEQUENCES = """
     SELECT format('SELECT setval(%L, %s, %L)', format('%I.%I', schemaname, sequencename),
                   coalesce(last_value, start_value), last_value IS NOT NULL)
-    FROM pg_sequences WHERE (schemaname, sequencename) <> ('virtual', 'clock')
+    FROM pg_sequences
 """
 DAYS = "SELECT string_agg(tablename, ', ') FROM pg_tables WHERE tablename ~ '^(in|out)box_[0-9]{8}$'"
 
@@ -68,10 +68,11 @@ DAYS = "SELECT string_agg(tablename, ', ') FROM pg_tables WHERE tablename ~ '^(i
 class Storage:
     """One service's database. `settings` has the service's login. `connection` is an admin's, and sees all rows."""
 
-    def __init__(self, logins: Logins, connection: Connection) -> None:
+    def __init__(self, logins: Logins, connection: Connection, resetting: Connection) -> None:
         self.settings = logins.app
         self._owner = logins.owner
         self.connection = connection
+        self._resetting = resetting  # skips triggers; switching that on `connection` would discard its cached plans
         self.watched: dict[str, Table] = {}
         self.watches_all = True
         self._now: datetime | None = None
@@ -95,7 +96,8 @@ class Storage:
             self._now = now
 
     async def keep_baseline(self) -> None:
-        """Remember the rows and sequences as they are now, for `reset`."""
+        """Remember the rows and sequences as they are now, for `reset`. The clock is one of the sequences."""
+        await self.set_time(EPOCH)
         tables = [Table(row[0], *(names or () for names in row[1:])) for row in await self.connection.fetch(TABLES)]
         inserts = []
         for number, table in enumerate(tables):
@@ -108,20 +110,19 @@ class Storage:
             elif table.name not in CHASSIS_TABLES:
                 self.watches_all = False
         names = [table.name for table in tables]
-        self._delete = _combined([f"DELETE FROM {name}" for name in names])  # noqa: S608  quoted
+        with suppress(asyncpg.InsufficientPrivilegeError):
+            await self._resetting.execute("SET session_replication_role = replica")
+        deletes = [f"DELETE FROM {name}" for name in names]  # noqa: S608  quoted
+        await self._resetting.execute(f"PREPARE empty AS {_combined(deletes)}; PREPARE refill AS {_combined(inserts)}")
         self._truncate = f"TRUNCATE {', '.join(names)}"
-        self._refill = ";".join([_combined(inserts), *(row[0] for row in await self.connection.fetch(SEQUENCES))])
+        self._refill = ";".join(["EXECUTE refill", *(row[0] for row in await self.connection.fetch(SEQUENCES))])
         self._read = state.statement(self.watched, has_timers="timers" in names)
 
     async def reset(self) -> None:
         self._resets += 1
-        async with self.connection.transaction():
-            with suppress(asyncpg.InsufficientPrivilegeError):
-                async with self.connection.transaction():
-                    await self.connection.execute("SET LOCAL session_replication_role = replica")  # skip triggers
-            empty = self._delete if self._resets % RESETS_PER_TRUNCATE else self._truncate
-            await self.connection.execute(f"{empty}; {self._refill}")
-        await self.set_time(EPOCH)
+        empty = "EXECUTE empty" if self._resets % RESETS_PER_TRUNCATE else self._truncate
+        await self._resetting.execute(f"{empty}; {self._refill}")
+        self._now = EPOCH
 
     async def read(self) -> State:
         """Read the current state. Each event of the outbox is returned only once."""
@@ -151,8 +152,8 @@ async def created(address: str, service: str) -> AsyncIterator[Storage]:
     try:
         declared = SERVICES[service]
         logins = await provision(settings, service, declared.extensions, roles=declared.test_with_roles)
-        async with connected(settings) as connection:
-            yield Storage(logins, connection)
+        async with connected(settings) as connection, connected(settings) as resetting:
+            yield Storage(logins, connection, resetting)
     except ProvisioningError as error:
         raise StackError(str(error)) from None
     finally:

@@ -53,7 +53,6 @@ class World:
         self.idle_runs: Counter[Key] = Counter()  # per cron job: consecutive runs that changed nothing
         self.skips_idle_crons = False  # whether `advance` postpones cron jobs that keep changing nothing
         self.subjects: list[tuple[str, set[UUID]]] = []  # per request: method and path, and its events' aggregate ids
-        self._sees_all_rows = False
         self._entry: Entry | None = None
         self._lock = asyncio.Lock()
 
@@ -72,9 +71,9 @@ class World:
         for instance in self.instances.values():
             await instance.storage.set_time(self.clock.now)
         databases = {name: instance.storage.connection for name, instance in self.instances.items()}
-        if not self._sees_all_rows:
+        if not self.host.sees_all_rows:
             await see_all_rows(databases)
-            self._sees_all_rows = True
+            self.host.sees_all_rows = True
         return databases
 
     @asynccontextmanager
