@@ -13,7 +13,7 @@ import asyncpg
 from asyncpg.prepared_stmt import PreparedStatement
 from sqlalchemy.orm import Mapped, mapped_column
 
-from chassis.cache.redis import RedisSettings
+from chassis.cache import RedisSettings
 from chassis.data import Cause, Changes, DatabaseSettings
 from chassis.data.database import Aggregate, Base, Database
 from chassis.data.driver.internals import Connection

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from chassis.cache.redis import Redis, RedisSettings
+from chassis.cache import Redis, RedisSettings
 from chassis.data import DatabaseSettings
 from chassis.data.cluster import Cluster
 from chassis.data.connect import Connector, NoNodeError

@@ -6,6 +6,7 @@ See docs/concepts/consistency.md.
 
 from chassis.cache.cache import CachedRows, CacheReader, Row
 from chassis.cache.part import Cache, cached, invalidate
-from chassis.cache.redis import Redis, RedisSettings
+from chassis.cache.redis import Redis
+from chassis.cache.settings import RedisSettings
 
 __all__ = ["Cache", "CacheReader", "CachedRows", "Redis", "RedisSettings", "Row", "cached", "invalidate"]

@@ -6,35 +6,20 @@ Everything in Redis can be restored from elsewhere. So callers catch `RedisAwayE
 import asyncio
 import hashlib
 from collections.abc import Awaitable, Callable, Sequence
-from typing import Any, ClassVar
+from typing import Any
 
-from pydantic import Field, SecretStr
-from redis.asyncio import ConnectionPool, SSLConnection
-from redis.asyncio import Redis as Client
-from redis.asyncio.retry import Retry
-from redis.backoff import NoBackoff
-from redis.credentials import CredentialProvider
-from redis.exceptions import NoScriptError, RedisError, ResponseError
+lazy from redis.asyncio import Redis as Client
+lazy from redis.exceptions import NoScriptError, RedisError, ResponseError
 
 from chassis.cache import metrics
+from chassis.cache.settings import RedisSettings
 from chassis.resilience import BreakerPolicy, Guard, Policy, RefusedError, State
-from chassis.runtime import TlsError, TlsSettings, Variables
+from chassis.runtime import TlsError
 from chassis.telemetry import get_logger
+lazy from chassis.cache.connections import client_for  # redis-py is slow to import, so only `Redis()` loads it
 
 CONNECTIONS = 16  # enough, because a command takes a fraction of a millisecond, and Redis runs one at a time
 WAITING = 1024  # this many calls may wait for a connection; further calls fail at once
-
-
-class RedisSettings(TlsSettings):
-    """The address, credentials and timeout for Redis: the variables `QS_REDIS_*`."""
-
-    variables: ClassVar[Variables] = Variables.of("redis")
-
-    host: str = Field(description="Redis host")
-    port: int = Field(default=6379, ge=1, le=65535, description="Redis port")
-    user: str = Field(description="Redis ACL user, and the prefix of the service's keys")
-    password: SecretStr = Field(description="the user's password")
-    timeout_seconds: float = Field(default=0.05, gt=0, description="timeout of one call, including connecting")
 
 
 def policy(timeout_seconds: float) -> Policy:
@@ -60,38 +45,6 @@ class Script:
         self.function = f"script_{self.sha}"
 
 
-class _Credentials(CredentialProvider):
-    """Provides the current password for each new connection. During a rotation, Redis also accepts the old password."""
-
-    def __init__(self, settings: RedisSettings) -> None:
-        self._settings = settings
-
-    def get_credentials(self) -> tuple[str, str]:
-        return self._settings.user, self._settings.password.get_secret_value()
-
-    async def get_credentials_async(self) -> tuple[str, str]:
-        return self.get_credentials()
-
-
-class _TlsConnection(SSLConnection):
-    """Reuses the settings' TLS context, because building a context for each connection would exceed the deadline."""
-
-    def __init__(self, *, settings: RedisSettings, **options: Any) -> None:
-        super().__init__(**options)
-        self._settings = settings
-
-    async def connect(self) -> None:
-        """Connect and log in. Raises `TlsError` if TLS fails."""
-        with self._settings.explaining_tls(f"Redis {self.host}:{self.port}"):
-            self.ssl_context.context = self._settings.tls_context()
-            try:
-                await super().connect()  # type: ignore[no-untyped-call]  # the library declares no types for it
-            except RedisError as error:
-                if "Connection closed by server" in str(error):  # redis-py has no exception class for this case
-                    raise ConnectionResetError from error
-                raise
-
-
 class Redis:
     """A Redis client with a circuit breaker. Each call ends within the settings' `timeout_seconds`."""
 
@@ -100,20 +53,7 @@ class Redis:
         self.guard = Guard("redis", policy(settings.timeout_seconds))
         self.guard.breaker.listeners.append(self._close_idle)
         self._logged_error = ""  # the last TLS error that was logged
-        tls_options: dict[str, Any] = {"connection_class": _TlsConnection, "settings": settings} if settings.tls else {}
-        self._client = Client(
-            connection_pool=ConnectionPool(
-                host=settings.host,
-                port=settings.port,
-                credential_provider=_Credentials(settings),
-                socket_timeout=None,  # `self.guard` enforces one deadline for the whole call
-                socket_connect_timeout=None,
-                retry=Retry(NoBackoff(), 0),
-                protocol=2,
-                driver_info=None,
-                **tls_options,
-            )
-        )
+        self._client = client_for(settings)
 
     async def call[T](self, command: Callable[[Client], Awaitable[T]]) -> T:
         """Await `command(client)` with redis-py's client, and return its result.

@@ -14,7 +14,8 @@ from redis.exceptions import (
     ResponseError,
 )
 
-from chassis.cache.redis import Redis, RedisAwayError, RedisSettings
+from chassis.cache.redis import Redis, RedisAwayError
+from chassis.cache.settings import RedisSettings
 from chassis.check.findings import Finding, tls_label, unreachable
 from chassis.overload.rate_limit import take_shared
 from chassis.runtime import tls
