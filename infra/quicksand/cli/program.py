@@ -1,5 +1,6 @@
 """The entry point of `quicksand COMMAND ..`: finds the command, prepares its environment, and runs its module."""
 
+import atexit
 import gc
 import os
 import runpy
@@ -27,6 +28,7 @@ FIRST_COMMANDS = {"up", "demo"}  # a new user's first commands; they print a hin
 def main(*, in_container: bool = False) -> None:
     """Run the command and exit with its status, or with 2 if it does not exist or cannot run here."""
     gc.set_threshold(GC_THRESHOLD)
+    atexit.register(gc.freeze)  # else Python's exit would search all modules for garbage
     try:
         with output.may_close(), _explain_file_errors():
             _dispatch(sys.argv[1:] or ["help"], in_container=in_container)

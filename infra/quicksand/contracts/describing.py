@@ -1,5 +1,6 @@
 """Derives the JSON schemas that the services' code writes and reads. Run as a program, it prints them."""
 
+import gc
 import sys
 from collections.abc import Container, Iterable, Mapping, Sequence
 from contextlib import redirect_stdout
@@ -41,3 +42,4 @@ if __name__ == "__main__":
     with redirect_stdout(sys.stderr):  # a module may print when it is imported
         snapshot = of_services(load())
     print(snapshot.dump())
+    gc.freeze()  # else Python's exit would search all modules for garbage
