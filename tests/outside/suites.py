@@ -1,8 +1,6 @@
 """A pytest plugin: which suite a test belongs to, its timeout, and what a run reports (see docs/testing.md)."""
 
-import gc
 import os
-from collections.abc import Generator
 from itertools import groupby
 from pathlib import Path
 
@@ -59,18 +57,6 @@ class _EarlyFailures:
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         if report.failed:
             self._config.get_terminal_writer().write(f"\n{progress.failure(report)}\n", flush=True)
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_collection() -> Generator[None, object, object]:
-    """Hide the modules and the tests from the garbage collector. They stay, and scanning them stalls the event loop."""
-    gc.disable()
-    try:
-        return (yield)
-    finally:
-        gc.collect()
-        gc.freeze()
-        gc.enable()
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
