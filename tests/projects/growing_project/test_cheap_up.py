@@ -48,6 +48,7 @@ def test_an_edit_replaces_its_service_and_runs_no_migration_job(project):
         said = project.run("up")
         assert replaced(said) == [service]
         assert "migrate-" not in said
+        assert project.stack.runtime != "native" or "postgres-roles" not in said
 
 
 def test_a_migration_is_applied_after_an_interrupted_up_and_after_a_restore(project):
@@ -95,3 +96,12 @@ async def test_a_password_is_set_and_an_empty_broker_is_filled_with_an_edit(proj
     assert ("slot.p00", "p00.booking.requested.v1") in project.bindings()
     port = project.stack.ports[project.stack.nodes[0]]
     await (await asyncpg.connect(f"postgres://slot_owner:another-password@127.0.0.1:{port}/slots")).close()
+
+
+@pytest.mark.parametrize("project", ["native"], indirect=True, scope="module")
+async def test_a_password_is_set_with_an_edit_that_needs_no_job(project):
+    (project.stack.layout.secrets / "postgres" / "slot_owner").write_text("a-third-password")
+    project.edit_handler()
+    assert replaced(project.run("up")) == ["booking"]
+    port = project.stack.ports[project.stack.nodes[0]]
+    await (await asyncpg.connect(f"postgres://slot_owner:a-third-password@127.0.0.1:{port}/slots")).close()

@@ -15,14 +15,14 @@ from quicksand.base.files import write_atomically
 from quicksand.base.ports import require_free, split_instance
 from quicksand.base.services import ROOM, ROOM_NAMES, SERVICES
 from quicksand.base.waiting import until
-from quicksand.runtimes.native import components, launching, postgres, processes, rabbitmq, services
+from quicksand.runtimes.native import components, launching, passwords, postgres, processes, rabbitmq, services
 from quicksand.runtimes.native import plan as plans
 from quicksand.runtimes.native.layout import Layout
 from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.postgres import SQL
 from quicksand.runtimes.native.program import fingerprint
 from quicksand.runtimes.native.reaper import send
-from quicksand.runtimes.native.starting import Start
+from quicksand.runtimes.native.starting import DATABASES, Start
 from quicksand.runtimes.native.steps import run_all
 from quicksand.runtimes.native.supervisor import Changes, Supervisor, render
 from quicksand.stack import READY_SECONDS, Report, StackError, migrated
@@ -37,6 +37,7 @@ APPLIED_BY_STEPS = (
     INFRA / "rabbitmq" / "definitions.json",
     INFRA / "redis" / "rights",
 )
+JOBS = {"topology", *(f"migrate-{service}" for service in SERVICES)}
 MB = 1_000_000
 FULL_MB = 100  # below this much free space, the disk counts as full, because etcd allocates 64 MB at once
 
@@ -102,6 +103,9 @@ def up(layout: Layout, plan: Plan, report: Report, rollout: Rollout = NO_CHANGES
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
         done = _needless_jobs(layout, plan, running, changes.changed, rollout)
+        only_services = not (changes.added or changes.removed) and outdated == changes.changed & running
+        if complete and only_services and done == JOBS and not passwords.changed_since(layout, applied):
+            done |= {"rabbitmq-users", DATABASES}  # the previous `up` has applied the same users and roles
         # The control room takes another name while a service is called `room`.
         if ROOM in changes.added:  # the control room's old process holds its port
             outdated -= ROOM_NAMES

@@ -36,6 +36,11 @@ def distribute(layout: Layout) -> None:
             write(directory(layout, process) / name, (layout.secrets / FILES[owner]).read_text())
 
 
+def changed_since(layout: Layout, stamp: Path) -> bool:
+    """Whether a password's file was written after the file `stamp`."""
+    return any((layout.secrets / name).stat().st_mtime >= stamp.stat().st_mtime for name in FILES.values())
+
+
 def password(layout: Layout, user: str) -> str:
     """Return the password of a database role, a broker user, `patroni`, `redis`, or a Redis user (`NAME_redis`)."""
     return read(layout.secrets, user)
