@@ -1,5 +1,6 @@
 """Batches are delayed under load only. Stages are simulated on a clock that the test advances."""
 
+import asyncio
 from collections import deque
 from statistics import median
 
@@ -11,11 +12,13 @@ CAPACITY = 32
 
 
 class Stage:
-    """A batch takes `batch_seconds`, and a tenth of that more for each item."""
+    """A batch takes `batch_seconds`, and a tenth of that more for each item. Then it waits for `commit_seconds`."""
+
+    commit_seconds = 0.0
 
     def __init__(self, kind: type[Pacing], batch_seconds: float = 0.005, capacity: int = CAPACITY) -> None:
-        self.now, self.batch_seconds = 0.0, batch_seconds
-        self.pacing = kind(capacity, lambda: self.now)
+        self.now, self.cpu_seconds, self.batch_seconds = 0.0, 0.0, batch_seconds
+        self.pacing = kind(capacity, lambda: self.now, lambda: self.cpu_seconds)
         self.delays, self.sizes, self.busy_seconds = [], [], 0.0
 
     async def run(self, per_second: float, count: int = 2000) -> None:
@@ -34,7 +37,8 @@ class Stage:
 
     async def batch(self, size: int, seconds: float) -> None:
         await self.pacing.wait(full=True)
-        self.now += seconds
+        self.now += seconds + self.commit_seconds
+        self.cpu_seconds += seconds
         self.busy_seconds += seconds
         self.sizes.append(size)
         self.pacing.end(size)
@@ -46,7 +50,23 @@ async def test_nothing_waits_at_a_low_load(kind):
     assert (max(stage.delays), max(stage.sizes)) == (0, 1)
 
 
-@pytest.mark.parametrize("batch_seconds", [0.005, 0.015])
+async def test_the_first_stage_does_not_delay_for_a_slow_disk():
+    stage = Stage(DutyCycle)
+    stage.commit_seconds = 0.03
+    await stage.run(20)
+    assert max(stage.delays) == 0
+
+
+async def test_a_batch_that_sleeps_uses_no_cpu_time():
+    pacing = DutyCycle(CAPACITY)
+    for _ in range(10):
+        await pacing.wait(full=True)
+        await asyncio.sleep(0.02)
+        pacing.end(1)
+    assert pacing.delay_seconds == 0
+
+
+@pytest.mark.parametrize("batch_seconds", [0.003, 0.009])
 async def test_under_load_the_first_stage_keeps_near_its_share_of_the_time(batch_seconds):
     await (stage := Stage(DutyCycle, batch_seconds)).run(100)
     assert DutyCycle.share * 0.9 < stage.busy_seconds / stage.now < DutyCycle.share * 1.6  # full batches get more

@@ -5,14 +5,16 @@ batch. Without any delay, each of the stages of a saga would start a small batch
 Together the stages would use all CPUs at a moderate load, and wait for each other. So the first stage forms the batches
 (`DutyCycle`), and the later stages keep each batch together (`Linger`).
 
-All delays are multiples of the stage's own recent batch durations. So the delays adapt to the host's speed and CPU
-limits.
+All delays are multiples of the stage's own recent batch durations. So the delays adapt to the host's speed. The
+first stage delays only to save CPU, so it counts CPU time, and not the wait for a slow disk or a distant database.
 """
 
 import asyncio
 import time
 from abc import ABC, abstractmethod
 from collections.abc import Callable
+
+Clock = Callable[[], float]  # returns seconds
 
 SMOOTHING = 1 / 8  # the weight of the newest batch in the moving averages
 OUTLIER = 2  # caps a batch's duration at this multiple of the average, so that a stall causes no delay
@@ -21,11 +23,15 @@ IDLE_SECONDS = 2 * MAX_DELAY_SECONDS  # after this long without a batch, earlier
 
 
 class Pacing(ABC):
-    """Decides when the next batch of one stage begins. `capacity` is the size of a full batch, in items."""
+    """Decides when the next batch of one stage begins.
 
-    def __init__(self, capacity: int, clock: Callable[[], float] = time.monotonic) -> None:
+    `capacity` is the size of a full batch, in items. `busy_clock` measures the duration of a batch.
+    """
+
+    def __init__(self, capacity: int, clock: Clock = time.monotonic, busy_clock: Clock = time.monotonic) -> None:
         self.capacity = capacity
-        self._clock = clock
+        self._clock, self._busy_clock = clock, busy_clock
+        self._busy_before = busy_clock()
         self._began = self._ended = clock()
         self._full = False
         self._average_items = 1.0
@@ -43,14 +49,14 @@ class Pacing(ABC):
         """Wait until the next batch may begin, and record its start. A batch that is `full` begins at once."""
         if not full and (delay := self.delay_seconds):
             await asyncio.sleep(delay)
-        self._began = self._clock()
+        self._began, self._busy_before = self._clock(), self._busy_clock()
 
     def end(self, items: float) -> None:
         """Record that a batch of this size has ended."""
         self._full = items >= self.capacity
         if items:
             now = self._clock()
-            self._seconds = min(now - self._began, OUTLIER * self._average_seconds)
+            self._seconds = min(self._busy_clock() - self._busy_before, OUTLIER * self._average_seconds)
             self._backlog = items * self._seconds / max(now - self._ended, 1e-6)
             self._average_seconds += SMOOTHING * (self._seconds - self._average_seconds)
             weight = 1 if self._began - self._ended > IDLE_SECONDS else SMOOTHING
@@ -62,18 +68,18 @@ class Pacing(ABC):
 
 
 class DutyCycle(Pacing):
-    """Paces the first stage, where work enters: the stage is busy for at most `share` of the time, apart from bursts.
+    """Paces the first stage, where work enters: its batches use at most `share` of a CPU, apart from bursts.
 
     Below that load nothing waits. Above that load, batches are delayed, and so grow until the stage is within its
-    share. The fuller the batches are, the more of the time the stage may use, so throughput is not limited. The
-    implementation is a token bucket of busy time.
+    share. The fuller the batches are, the more the stage may use, so throughput is not limited. The implementation is
+    a token bucket of the CPU time that the process uses during a batch.
     """
 
-    share = 0.2
+    share = 0.12
     burst_batches = 2
 
-    def __init__(self, capacity: int, clock: Callable[[], float] = time.monotonic) -> None:
-        super().__init__(capacity, clock)
+    def __init__(self, capacity: int, clock: Clock = time.monotonic, busy_clock: Clock = time.process_time) -> None:
+        super().__init__(capacity, clock, busy_clock)
         self._paid_at = clock()  # when the bucket has refilled the busy time used so far
 
     def end(self, items: float) -> None:
