@@ -244,6 +244,45 @@ async def test_a_cancellation_resumes_after_a_reload(
     await provider.ledger_says(order_id, "capture", "refund")
 
 
+async def test_a_cancellations_notice_is_not_taken_for_the_order_on_the_page(
+    buyer: Customer, shop: Shop, sku: str
+) -> None:
+    kept = await shop.placed(buyer.name, {sku: 1})
+    await buyer.buy(sku)
+    await buyer.says("Your tickets are booked")
+    buyer.network.outage = "down"
+    await buyer.cancel()
+    await buyer.says("Your cancellation is not finished")
+    await buyer.go(f"orders/{kept}")
+    await buyer.says(str(kept))
+    buyer.network.outage = None
+    await buyer.says("has gone through", "Your tickets are booked")
+    assert "Your cancellation of another order has gone through" in await buyer.text()
+
+
+async def test_a_cancelled_order_shows_its_refund_before_payment_has_heard_of_it(
+    buyer: Customer, shop: Shop, sku: str
+) -> None:
+    await buyer.buy(sku)
+    await buyer.has_step("Confirmation email", "Sent")
+    path = f"/orders/{await buyer.order_id()}/timeline"
+    buyer.network.documents[path] = (await shop.ask("GET", path, customer=buyer.name)).json()
+    await buyer.cancel()
+    await buyer.says("Your order is cancelled")
+    assert "Refund of €12.50: Not started yet" in await buyer.steps()
+    buyer.network.documents.clear()
+    await buyer.has_step("Refund of €12.50", "Refunded to your card")
+
+
+async def test_an_outage_of_the_provider_is_not_blamed_on_the_bank(buyer: Customer, shop: Shop, sku: str) -> None:
+    order_id = await shop.placed(buyer.name, {sku: 1})
+    order = await shop.order(buyer.name, order_id)
+    buyer.network.documents[f"/orders/{order_id}"] = order | {"status": "cancelled", "reason": "provider_unavailable"}
+    await buyer.go(f"orders/{order_id}")
+    await buyer.says("We could not reach")
+    assert "We could not reach our payment provider" in await buyer.text()
+
+
 async def test_the_unfinished_order_of_an_earlier_release_is_finished_with_its_key(
     buyer: Customer, sku: str, provider: Provider
 ) -> None:

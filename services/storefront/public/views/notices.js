@@ -18,8 +18,9 @@ export function showNotices(list, intentions) {
   fill(list, "intention", wanted, (notice, { key, product, state }) => {
     const [text, tone] = STATES[state === "sending" && intentions.attempts.get(key)?.status === 401 ? "unauthorized" : state];
     notice.dataset.tone = tone;
-    setText(notice.firstElementChild, `${product ? `Your order for ${product.name}` : "Your cancellation"} ${text}`);
     const href = product ? `#/checkout/${product.sku}/${key}` : `#/orders/${key}`;
+    const other = location.hash.startsWith("#/orders/") && href !== location.hash ? " of another order" : "";
+    setText(notice.firstElementChild, `${product ? `Your order for ${product.name}` : `Your cancellation${other}`} ${text}`);
     Object.assign(notice.lastElementChild, { href, hidden: href === location.hash });
   });
 }

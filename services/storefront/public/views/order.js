@@ -15,7 +15,7 @@ const CANCELLED = {
   payment_rejected: ["We could not process your payment", "You were not charged, and your bank has not declined anything."],
   refunded: ["Your order is cancelled", "We cancelled it when we refunded its payment."],
   charged_back: ["Your order is cancelled", "Your bank has reversed its payment."],
-  provider_unavailable: ["We could not reach your bank", "Your order is cancelled. Please try again later."],
+  provider_unavailable: ["We could not reach our payment provider", "Your order is cancelled. Please try again later."],
   expired: ["Your order has expired", "It was not paid in time."],
 };
 const UNREAD = { undefined: ["Checking…", "wait"], null: ["Not available now", "quiet"] };
@@ -124,7 +124,7 @@ function steps({ order, payments, notifications }) {
   return [
     ["Order", `Received for ${order.email}`, "good"],
     ["Payment", ...payment(order, payments)],
-    ...(payments?.flatMap(refunds) ?? []),
+    ...(payments?.flatMap((one) => refunds(order, one)) ?? []),
     ...emails(order, notifications),
   ];
 }
@@ -141,7 +141,7 @@ function payment(order, payments) {
 }
 
 // One step for each way in which money has gone back, and one for what has not.
-function refunds({ status, amount_cents, currency, external_cents, charged_back_cents, repaid_cents, owed_cents }) {
+function refunds(order, { status, amount_cents, currency, external_cents, charged_back_cents, repaid_cents, owed_cents }) {
   const rest = amount_cents - charged_back_cents - repaid_cents;
   const ways = [
     [status === "refunded" ? rest : external_cents, "Refunded to your card", "good"],
@@ -150,6 +150,7 @@ function refunds({ status, amount_cents, currency, external_cents, charged_back_
     [charged_back_cents ? 0 : repaid_cents, "Repaid directly, not to your card", "good"],
     [owed_cents, "Failed, so we still owe you this", "bad"],
     [status === "refunding" && rest - external_cents - owed_cents, "Pending", "wait"],
+    [status === "captured" && order.status === "cancelled" && rest - external_cents - owed_cents, "Not started yet", "wait"],
   ];
   return ways.filter(([cents]) => cents > 0).map(([cents, ...state]) => [`Refund of ${money(cents, currency)}`, ...state]);
 }
