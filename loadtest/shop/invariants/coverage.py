@@ -12,7 +12,7 @@ Gaps = Mapping[tuple[int, str], str]  # by an invariant's number and name
 UNRECORDED: Gaps = {
     (1, "told"): "what was ordered",
     (9, "indeterminate"): "requests without a response",
-    (11, "liveness"): "how long clients waited",
+    (11, "liveness"): "cancellations and waits",
     (12, "endings"): "cancel requests, and whether a fault explains an expiry or an unavailable provider",
     (14, "reads"): "what clients were shown",
     (15, "charges"): "whether order.placed.v1 has the card that the customer gave",

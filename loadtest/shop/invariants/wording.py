@@ -31,8 +31,12 @@ WORDING = {
         "Liveness",
         {
             "ended badly unasked": "cancelled unexpectedly",
+            "expired": "of them expired",
+            "payment_declined": "of them declined",
+            "payment_rejected": "of them rejected by the provider",
+            "provider_unavailable": "of them because the provider was unavailable",
             "s longest without an order accepted": "s longest gap in accepting orders",
-            "s longest without an order confirmed": "s longest gap in confirming orders",
+            "s longest without an order confirmed": "s longest gap in confirming pending orders",
         },
     ),
     "endings": Wording("True cancellation reasons", {"cancels answered": "cancel requests acknowledged"}),

@@ -76,7 +76,7 @@ async def test_what_ended_badly_unasked_is_counted_aloud_and_red_beyond_a_bound(
     with harmed(world.stack, "orders", "orders", where, f"UPDATE orders SET reason = 'expired' WHERE {where}"):
         counted, judged = await world.check(), await world.check(bounds=STRICT)
     assert 11 not in red(counted)
-    assert next(counted.of(11).lines).startswith("!!   11  Liveness: 1 cancelled unexpectedly, 1 expired, ")
+    assert next(counted.of(11).lines).startswith("!!   11  Liveness: 1 cancelled unexpectedly, 1 of them expired, ")
     assert f"the limit of 0:\n           {world.declined}: expired" in "\n".join(judged.of(11).lines)
 
 
