@@ -44,8 +44,8 @@ class Run:
 
     @property
     def at_work(self) -> bool:
-        """Whether the fault is active: injected, and not yet undone."""
-        return self.happened("fault in") is not None and self.happened("fault out") is None
+        """Whether the fault is active: injected, and its repair has not begun."""
+        return self.happened("fault in") is not None and not (self.happened("repairing") or self.happened("fault out"))
 
     def record_alerts(self, firing: Collection[Alert], expected: Collection[str]) -> None:
         """Record the alerts that the fault has caused, and when they resolve. SLO alerts count only if expected."""

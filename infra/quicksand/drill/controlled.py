@@ -14,8 +14,10 @@ import os
 import signal
 import sys
 import time
-from contextlib import suppress
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
 from dataclasses import asdict, replace
+from functools import partial
 from math import inf
 from pathlib import Path
 from threading import Thread
@@ -27,7 +29,7 @@ from quicksand.drill import aftermath
 from quicksand.drill.campaign import Campaign
 from quicksand.drill.declared import Drill, chosen
 from quicksand.drill.extension import extension
-from quicksand.drill.faults import Broken, is_all_ready
+from quicksand.drill.faults import Broken, Fault, is_all_ready
 from quicksand.drill.journal import Journal
 from quicksand.drill.monitor import POLL_SECONDS
 from quicksand.drill.offers import component_faults, offers
@@ -73,7 +75,7 @@ def _run(arguments: argparse.Namespace) -> None:
 async def run_drill(target: Target, drill: Drill, history: Path, journal: Journal) -> None:
     """Run a drill until its alerts resolve. Raises `StackError` if it is unsupported, or would prove nothing."""
     drill.check(target.stack)
-    campaign = Campaign(target, [drill], print_json, interactive=True, inject=journal.at_work)
+    campaign = Campaign(target, [drill], print_json, interactive=True, inject=partial(_at_work, journal))
     _watch_stdin(campaign.repaired)
     await campaign.run(history, "the control room's traffic")
 
@@ -88,7 +90,7 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
         record_fault(history, name)
         started = ended = time.time()
         print_json(Step(name, "fault in", f"{INJECTING}: {fault}"))
-        async with journal.at_work(name, fault):
+        async with _at_work(journal, name, fault):
             injected = time.time()
             if fault.lasts:
                 with suppress(TimeoutError):
@@ -99,6 +101,15 @@ async def run_component_fault(target: Target, name: str, fault: Broken, history:
         outcomes, last_steps = await aftermath.follow(target.stack, started, ended)
         seconds = max(seconds, last_steps)
         print_json(Step(name, "recovered", after(seconds), None if seconds == inf else seconds, outcomes))
+
+
+@asynccontextmanager
+async def _at_work(journal: Journal, name: str, fault: Fault) -> AsyncIterator[None]:
+    """Report when the repair begins, because a restarted component may serve long before the repair is done."""
+    async with journal.at_work(name, fault):
+        yield
+        if fault.lasts:
+            print_json(Step(name, "repairing", "undoing the fault"))
 
 
 async def _wait_until_ready(stack: Stack, name: str) -> None:

@@ -51,6 +51,7 @@ class Offer:
     cuts: list[tuple[str, str]] = field(default_factory=list)  # pairs of parts that a network partition separates
     alerts: list[str] = field(default_factory=list)
     measured: float | None = None
+    stand_in: bool = False
     pattern: str = ""
     holds: str = ""  # explains why the fault loses nothing
     curve: str = ""  # a PromQL query for the symptom's value
@@ -112,6 +113,7 @@ def _drill_offer(drill: Drill, source: Source, stack: Stack) -> Offer:
         cuts=[(_map_name(one), _map_name(other)) for one, other in drill.fault.cuts],
         alerts=sorted(drill.alert_names),
         measured=drill.measured,
+        stand_in=drill.stand_in,
         pattern=drill.pattern,
         holds=drill.holds,
         curve=f"max({threshold['measure']})" if threshold else "",

@@ -7,7 +7,16 @@ from dataclasses import asdict, dataclass, field
 from typing import Literal
 
 Kind = Literal[
-    "load on", "waiting", "fault in", "symptom", "alerts", "doctor", "fault out", "recovered", "alerts ended"
+    "load on",
+    "waiting",
+    "fault in",
+    "symptom",
+    "alerts",
+    "doctor",
+    "repairing",
+    "fault out",
+    "recovered",
+    "alerts ended",
 ]
 Outcomes = dict[str, int] | None  # the number of sagas by outcome, if known
 INJECTING, ENDED = "injecting the fault", "the fault has ended"

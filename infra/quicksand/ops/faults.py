@@ -27,8 +27,12 @@ SHOWN_SECONDS = 6  # the shortest band: Prometheus scrapes every 5 s, and might 
 def perform(stack: Stack, command: str, component: str) -> None:
     gateway = _gateway(stack)
     if command in LASTING:
-        getattr(stack, command)(component)
-        pushed = faults.begin(gateway, command, component)
+        pushed = faults.begin(gateway, command, component)  # first, because a graceful stop takes seconds
+        try:
+            getattr(stack, command)(component)
+        except Exception:
+            faults.end(gateway, command, component)
+            raise
     elif command in ("resume", "start"):
         getattr(stack, command)(component)
         pushed = _end_lasting(gateway, component)

@@ -13,11 +13,11 @@ class ShopSentences(Sentences):
     called: ClassVar[Mapping[str, str]] = {"provider": "the card provider", "mailsink": "the mail server"}
 
     def say(self, seen: Seen, broken_rules: Sequence[str] = ()) -> Sentence:
-        """Name the charges that payment has given up. Their orders stay pending until the provider voids them."""
+        """Name the charges that are being voided, because payment has given them up or their order was cancelled."""
         found, voids = super().say(seen, broken_rules), seen.flow.todo.get("void")
         if voids and found.bad and not broken_rules:
-            many = f"{voids:,} charges are given up: their orders end as cancelled."
-            return found._replace(soft=many if voids > 1 else "1 charge is given up: its order ends as cancelled.")
+            many = f"{voids:,} charges are being voided: their orders end as cancelled."
+            return found._replace(soft=many if voids > 1 else "1 charge is being voided: its order ends as cancelled.")
         return found
 
     def outages(self, seen: Seen) -> Iterator[Sentence]:

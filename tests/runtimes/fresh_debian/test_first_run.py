@@ -14,7 +14,7 @@ from packaging.utils import canonicalize_name
 from fresh_debian.machine import PREREQUISITES, ROOT, USER, Account, Machine, bare_machine
 from quicksand.base.ports import Ports
 from web_pages.chromium import chromium
-from web_pages.room import Room
+from web_pages.room import STALL, VOIDED, Room
 
 RELEASES = {"Debian 12": "bookworm", "Debian 13": "trixie"}
 BLOCK = re.compile(r"^```sh\n(.*?)^```", re.MULTILINE | re.DOTALL)
@@ -103,7 +103,7 @@ async def test_the_demo_an_order_a_restore_and_a_drill_need_only_the_users_lock(
                 await room.play("provider-down")
                 await room.step("Symptom: ")
                 await room.repair()
-                await room.ends_well()
+                await room.ends_well(STALL, VOIDED)
                 assert await room.text("#failures") == ""
                 assert not re.search("Grafana|Locust", await room.text("#links"))
                 assert page.complaints == []

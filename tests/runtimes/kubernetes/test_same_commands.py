@@ -10,7 +10,7 @@ from outside.waiting import eventually
 from quicksand.runtimes.kubernetes.components import HOLD
 from quicksand.runtimes.kubernetes.install import CHART
 from web_pages.chromium import chromium
-from web_pages.room import Room
+from web_pages.room import STALL, Room
 
 pytestmark = pytest.mark.long
 
@@ -77,4 +77,4 @@ async def test_the_control_room_freezes_every_pod_of_a_service(stack, tmp_path):
         await room.play("payment-frozen")
         await room.says(r"^Payment (does not respond|is down)\.")
         await room.repair()
-        await room.ends_well()
+        await room.ends_well(STALL)

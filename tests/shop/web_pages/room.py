@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Self
@@ -25,6 +26,11 @@ REMEMBER = """
 WORKS = r"^(Everything works|\d+ alerts? (is|are) firing|Orders are slow\. An order takes)"
 LISTED = "fetch('/room/offers').then((response) => response.json()).then((offers) => offers.final, () => false)"
 OVER = "document.querySelector('#course.over')"
+
+WARNINGS = "[...document.querySelectorAll('#course .found.degraded')].map((one) => one.textContent)"
+# The warnings of `verify` that a test may expect. An outage causes them only if it lasts, as it may on a busy machine.
+STALL = r"Liveness: 0 cancelled unexpectedly, "
+VOIDED = r"Liveness: (\d+) cancelled unexpectedly, \1 of them because the provider was unavailable, "
 
 
 class Room:
@@ -122,13 +128,14 @@ class Room:
     async def repair(self) -> None:
         await self.page.click("#repair")
 
-    async def ends_well(self) -> None:
-        """Wait for the drill's end: the shop has recovered, no invariant is violated, and everything works."""
+    async def ends_well(self, *expected: str) -> None:
+        """Wait for the drill's end: everything works again, and `verify` finds at most the `expected` warnings."""
         await self.step("Recovered in")
         await self.page.until(OVER, DRILL_SECONDS)
-        assert await self.page.run("document.querySelector('.verdict:is(.good, .degraded)') !== null"), await self.text(
-            "body"
-        )
+        is_unviolated = await self.page.run("document.querySelector('.verdict:is(.good, .degraded)') !== null")
+        assert is_unviolated, await self.text("body")
+        warnings = await self.page.run(WARNINGS)
+        assert [one for one in warnings if not any(re.match(pattern, one) for pattern in expected)] == []
         await self.says(WORKS)
 
     async def text(self, selector: str) -> str:

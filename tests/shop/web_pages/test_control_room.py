@@ -8,7 +8,7 @@ import os
 from pathlib import Path
 
 from web_pages.film import Film, smaller
-from web_pages.room import DESK, Room
+from web_pages.room import DESK, STALL, Room
 
 SIZES = {"phone": (360, 780), "desk": DESK, "wall": (2560, 1540)}
 FILM_BYTES = 3_000_000
@@ -76,7 +76,7 @@ async def test_payment_is_stopped_and_nothing_is_lost(room: Room) -> None:
     await room.repair()
     await room.says("^(?!Payment is)")
     await camera.scene(5)
-    await room.ends_well()
+    await room.ends_well(STALL)
     await camera.scene(3)
     await camera.picture("verdict")
     await camera.keep_film()
@@ -88,7 +88,7 @@ async def test_the_broker_is_stopped_and_nothing_is_lost(room: Room) -> None:
     await room.step("Alert: ")
     await Camera(room).picture("broker")
     await room.repair()
-    await room.ends_well()
+    await room.ends_well(STALL)
 
 
 async def test_the_primary_is_lost_and_no_order_with_it(room: Room) -> None:
@@ -98,4 +98,4 @@ async def test_the_primary_is_lost_and_no_order_with_it(room: Room) -> None:
     await room.has_said("has taken over")
     await Camera(room).picture("failover", dark=True)
     await room.repair()
-    await room.ends_well()
+    await room.ends_well(STALL)

@@ -5,7 +5,7 @@ import pytest
 from faults.length import length
 from quicksand.drill.declared import drills
 from quicksand.drill.offers import component_faults
-from web_pages.room import Room
+from web_pages.room import STALL, VOIDED, Room
 
 pytestmark = pytest.mark.long
 
@@ -44,4 +44,5 @@ async def test_a_part_is_broken_and_nothing_is_lost(room: Room, name: str) -> No
     if fault.lasts:
         await room.has_said("is down|does not respond")
         await room.repair()
-    await room.ends_well()
+    stall = [] if "-one-" in name or part in ("notification", "mailsink", "redis") else [STALL]
+    await room.ends_well(*stall, *[VOIDED] * (part == "provider"))

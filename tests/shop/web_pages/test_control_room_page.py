@@ -198,6 +198,47 @@ async def test_a_repair_is_acknowledged_and_the_focus_stays_in_the_drill(stage: 
     assert await page.run("document.activeElement.id") == "course"
 
 
+async def test_the_headline_drops_a_fault_when_its_repair_begins(stage: Stage, shown: Room) -> None:
+    """A restarted component may serve long before its repair is reported as done."""
+    await shown.play(DRILL)
+    await shown.says(f"^{OFFER.title}")
+    stage.step("repairing")
+    await shown.page.until("document.querySelector('#course h2').innerText.includes('repairing')")
+    assert (await shown.text("#now")).startswith("Everything works")
+    await shown.step("The repair begins")
+
+
+@pytest.mark.parametrize(
+    ("fields", "said"),
+    [
+        ({}, "Recovered in 1.0 s from the start of the repair: orders take at most 5 s again."),
+        ({"lasts": False}, "Recovered in 1.0 s: orders take at most 5 s again."),
+        ({"stand_in": True}, "Recovered in 1.0 s: orders take at most 5 s again."),
+    ],
+)
+async def test_a_recovery_says_what_was_measured(stage: Stage, shown: Room, fields: dict[str, bool], said: str) -> None:
+    stage.server.drills.offered[DRILL] |= fields
+    await shown.open()
+    await shown.play(DRILL)
+    await stage.finish(shown.page)
+    assert said in await shown.text(".brief")
+
+
+async def test_the_map_does_not_deny_that_an_unready_instance_runs(stage: Stage, shown: Room) -> None:
+    stage.seen.services["order"] = [Instance("order", "waiting", 3)]
+    del stage.seen.services["payment"]
+    await shown.says("^Order is not ready")
+    text = await shown.page.run("document.getElementById('map').textContent")
+    assert ("0 of 1 up" in text, "0 running" in text) == (True, False)
+
+
+async def test_the_void_after_a_customers_cancellation_is_not_called_given_up(stage: Stage, shown: Room) -> None:
+    stage.seen.simulators["provider"] = Outside("gone")
+    stage.seen.flow.todo["void"] = 1
+    await shown.says("^The card provider is down.* 1 charge")
+    assert "1 charge is being voided" in await shown.text("#now")
+
+
 async def test_a_phone_shows_the_progress_and_then_the_result(stage: Stage, shown: Room, keep: Keep) -> None:
     page = shown.page
     await page.screen(PHONE)

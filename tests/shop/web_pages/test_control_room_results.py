@@ -10,7 +10,7 @@ from quicksand.clients.prometheus import Prometheus
 from quicksand.drill.declared import drills
 from quicksand.runtimes.native import NativeStack
 from web_pages.conftest import Keep
-from web_pages.room import DESK, DRILL_SECONDS, OVER, SENTENCE, Room
+from web_pages.room import DESK, DRILL_SECONDS, OVER, SENTENCE, VOIDED, Room
 
 CANCELLED = "SELECT count(*) FROM orders WHERE reason = 'provider_unavailable'"
 LAST_LATE_EMAIL = """
@@ -39,10 +39,10 @@ async def test_a_provider_outage_reports_the_orders_that_it_has_cancelled(
     await room.without_animation()
     await room.play("provider-down")
     await room.step("The card provider is down")
-    await room.page.until(f"{SENTENCE}.includes('cancelled') || {OVER}", DRILL_SECONDS)
-    assert re.match(r"The card provider is down\..* \d+ charges? (is|are) given up", await room.text("#now"))
+    await room.page.until(f"{SENTENCE}.includes('voided') || {OVER}", DRILL_SECONDS)
+    assert re.match(r"The card provider is down\..* \d+ charges? (is|are) being voided", await room.text("#now"))
     keep("provider-during", await room.page.picture(DESK))
-    await room.ends_well()
+    await room.ends_well(VOIDED)
     keep("provider-result", await room.page.picture(DESK))
 
     cancelled = await value(room_stack, "orders", CANCELLED) - before

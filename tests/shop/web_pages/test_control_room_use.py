@@ -13,7 +13,7 @@ from quicksand.metrics.gateway import groups
 from quicksand.runtimes.native import NativeStack
 from web_pages.accessibility import violations
 from web_pages.chromium import chromium
-from web_pages.room import DESK, DRILL_SECONDS, WORKS, Room
+from web_pages.room import DESK, DRILL_SECONDS, STALL, VOIDED, WORKS, Room
 
 WAITING = r"^The card provider is down\. \d+ orders wait"
 
@@ -92,7 +92,7 @@ async def test_two_people_see_one_drill_which_outlasts_a_reload_and_either_repai
             await each.step("The card provider is down")
         await other.repair()
         for each in (room, other):
-            await each.ends_well()
+            await each.ends_well(STALL, VOIDED)
         assert page.complaints == []
 
 

@@ -18,7 +18,7 @@ from web_pages.accessibility import violations
 from web_pages.chromium import Page
 from web_pages.conftest import PHONE, Keep
 from web_pages.firefox import firefox
-from web_pages.room import DESK, Room
+from web_pages.room import DESK, STALL, Room
 from web_pages.storefront import Storefront, part
 
 FITS = "document.documentElement.scrollWidth <= document.documentElement.clientWidth"
@@ -88,7 +88,7 @@ async def test_the_control_room_follows_an_order_and_a_drill(room: Room, keep: K
     await room.says(r"^Payment is down\. \d+ orders wait for it")
     await look(page, keep, "drill")
     await room.repair()
-    await room.ends_well()
+    await room.ends_well(STALL)
     await look(page, keep, "verdict")
 
 

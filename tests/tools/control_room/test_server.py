@@ -117,7 +117,10 @@ def queued(orders: int) -> Flow:
         (well(redis=Outside("gone"), flow=Flow()), "Redis is down."),
         (
             well(**simulated(provider=Outside("gone")), flow=Flow(pending=60, todo={"charge": 9, "void": 51})),
-            "The card provider is down. 60 orders wait for it. 51 charges are given up: their orders end as cancelled.",
+            (
+                "The card provider is down. 60 orders wait for it."
+                " 51 charges are being voided: their orders end as cancelled."
+            ),
         ),
     ],
 )

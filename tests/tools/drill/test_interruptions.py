@@ -1,6 +1,7 @@
 """However a drill ends, its fault is undone or reported, and a run that was cut short does not pass."""
 
 import asyncio
+import json
 import os
 import signal
 import subprocess
@@ -13,13 +14,14 @@ import pytest
 
 from quicksand.base.checkout import INFRA, PYTHON
 from quicksand.control_room.room import Room
-from quicksand.drill import chaos
+from quicksand.drill import chaos, controlled
 from quicksand.drill.declared import chosen
 from quicksand.drill.faults import Broken, each
 from quicksand.drill.journal import Journal
 from quicksand.drill.recovery import Recovery, Sample
 from quicksand.drill.safety import confirm_production
 from quicksand.load.run import _run_experiment
+from quicksand.ops.faults import perform
 from quicksand.stack import StackError
 from tools.load.kit import plan
 
@@ -215,3 +217,31 @@ async def test_a_drill_restores_a_limit_that_an_operator_has_raised(monkeypatch,
     async with fault.at_work(stack):
         assert sent[-1] == fault.begin
     assert sent[-1] == fault.pinned(stack).end == (*fault.end[:-1], "999")
+
+
+async def test_the_control_room_hears_of_a_repair_before_it_is_done(capsys):
+    @asynccontextmanager
+    async def at_work(*_):
+        yield
+        print("undone")
+
+    async with controlled._at_work(SimpleNamespace(at_work=at_work), "any", Broken(action="stop", targets=("order",))):
+        assert capsys.readouterr().out == ""
+    step, undone = capsys.readouterr().out.splitlines()
+    assert (json.loads(step)["what"], undone) == ("repairing", "undone")
+
+
+@pytest.mark.parametrize("fails", [False, True])
+def test_a_stop_is_marked_while_it_takes_its_time_and_unmarked_if_it_fails(monkeypatch, fails):
+    marks, during = set(), []
+    monkeypatch.setattr("quicksand.metrics.faults.begin", lambda _, *fault: marks.add(fault))
+    monkeypatch.setattr("quicksand.metrics.faults.end", lambda _, *fault: marks.discard(fault))
+
+    def stop(_):
+        during.extend(marks)
+        if fails:
+            raise StackError("there is no such component")
+
+    with pytest.raises(StackError) if fails else nullcontext():
+        perform(SimpleNamespace(name="any", published=(), stop=stop), "stop", "order")
+    assert (during, bool(marks)) == ([("stop", "order")], not fails)

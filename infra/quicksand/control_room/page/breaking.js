@@ -7,6 +7,7 @@ import { capital, project, system } from "./system.js";
 import { explained } from "./terms.js";
 
 const FIRST = 5; // drills that are listed before "more", unless the project chooses them
+const USUAL_SECONDS = 5; // as in quicksand.drill.recovery
 
 const section = $("breaking");
 const [state, words, steps, outcome, more, list] = [make("small"), make("div"), make("ol", { class: "steps" }), make("div"), make("div"), make("div")];
@@ -61,9 +62,11 @@ function offered(offers, failed) {
 
 const fact = ({ facts }, kind) => facts.find(({ what }) => what === kind);
 
-function recovery({ seconds: after }, { measured }) {
+function recovery({ seconds: after }, { measured, lasts, stand_in }) {
   if (after === null) return `${capital(system.subjects)} have not recovered`;
-  return `Recovered in ${seconds(after)}${measured ? `; usually ${seconds(measured)}` : ""}`;
+  const from = lasts && !stand_in ? " from the start of the repair" : "";
+  const usually = measured ? ` (usually ${seconds(measured)})` : "";
+  return `Recovered in ${seconds(after)}${usually}${from}: ${system.subjects} take at most ${USUAL_SECONDS} s again`;
 }
 
 // Returns the drill's steps so far, each with its UNIX time and its content.
@@ -71,6 +74,7 @@ function happened(run, drill) {
   const said = {
     "fault in": () => [drill.title],
     symptom: ({ seconds: after }) => [after === null ? "No symptom: " : "Symptom: ", grafana(drill.panel[1], drill.panel[2], drill.panel[0])],
+    repairing: () => ["The repair begins"],
     "fault out": () => drill.lasts && ["Repaired"],
     recovered: (each) => [recovery(each, drill)],
   };
@@ -114,12 +118,14 @@ function verdict({ verdict: found, refusal: why }, rules, latest) {
   return [make("p", { class: `verdict ${outdated && kind === "good" ? "soft" : kind}` }, `Invariants: ${text}.`), ...caveats(found, outdated)];
 }
 
+const isRepairing = (run) => run.repairing || Boolean(fact(run, "repairing"));
+
 function phase(run, now) {
   const began = fact(run, "fault in")?.at;
   if (!run.busy) return "finished";
   if (run.over) return "verifying…";
   if (fact(run, "fault out")) return "recovering…";
-  if (run.repairing) return "repairing…";
+  if (isRepairing(run)) return "repairing…";
   return began ? `running for ${Math.max(0, Math.round(now - began))} s` : "starting";
 }
 
@@ -152,8 +158,8 @@ function showCourse({ curve: points, ...run }, drill, rules, { now, books }) {
   const repaired = !run.busy || Boolean(fact(run, "fault out"));
   if (repaired && document.activeElement === repair) course.focus({ preventScroll: true });
   repair.hidden = repaired;
-  repair.ariaDisabled = run.repairing; // `disabled` would drop the focus
-  show(repair, run.repairing, (asked) => (asked ? "Repairing…" : "Repair now"));
+  repair.ariaDisabled = isRepairing(run); // `disabled` would drop the focus
+  show(repair, isRepairing(run), (asked) => (asked ? "Repairing…" : "Repair now"));
   show(chart, [points.at(-1), run], () => curve(points, {
     broken: began, repaired: drill.lasts ? fact(run, "fault out")?.at : began, alert: Object.values(run.alerts)[0],
     over: run.over || !run.busy, symptom: drill.panel?.[0],

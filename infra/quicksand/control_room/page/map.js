@@ -137,7 +137,7 @@ function showService(name, instances, { work, todo: [number, todo] }) {
     draw("title", {}, `${one} ${STATES[how] ?? "is up"}`))));
   const running = known.filter(([, how]) => how === "ready").length;
   map.texts[`${name}.runs`].setAttribute("x", x + 13 * known.length - 2);
-  say(`${name}.runs`, ["", running === known.length || !running ? `${running} running` : `${running} of ${known.length} up`]);
+  say(`${name}.runs`, ["", !instances ? "" : running === known.length ? `${running} running` : `${running} of ${known.length} up`]);
 }
 
 // Shows an external service, of which the stack knows only whether it consumes.

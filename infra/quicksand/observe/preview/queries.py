@@ -30,7 +30,7 @@ class Queries:
     service: str = ""
 
     def faults(self, board: dict[str, Any]) -> list[Fault]:
-        """Return the injected faults, oldest first. Their times are exact to a scrape, whatever the window's step."""
+        """Return the injected faults, oldest first. Their times are up to two scrapes late, in any window."""
         return sorted(
             Fault(start, end, formatting.legend(annotation["textFormat"], series.labels))
             for annotation in board["annotations"]["list"]

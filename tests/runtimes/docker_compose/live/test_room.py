@@ -7,7 +7,7 @@ import pytest
 
 from quicksand.runtimes.compose import ComposeStack
 from web_pages.chromium import chromium
-from web_pages.room import Room
+from web_pages.room import STALL, Room
 
 
 async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: ComposeStack, tmp_path: Path) -> None:
@@ -21,7 +21,7 @@ async def test_an_order_is_placed_and_payment_is_broken_from_the_page(project: C
         await room.play("payment-frozen")
         await room.says(r"^Payment (does not respond|is down)\. \d+ orders wait for it")
         await room.repair()
-        await room.ends_well()
+        await room.ends_well(STALL)
         assert page.complaints == []
 
 
@@ -34,13 +34,13 @@ async def test_the_broker_and_the_leading_database_are_broken_from_the_page(
         await room.says(r"^RabbitMQ is unreachable\. \d\d+ orders wait in Postgres")
         await room.step("Alert: ")
         await room.repair()
-        await room.ends_well()
+        await room.ends_well(STALL)
 
         led = await asyncio.to_thread(lambda: project.primary)
         await room.play("primary-switched")
         await room.has_said("has taken over")
         await room.repair()
-        await room.ends_well()
+        await room.ends_well(STALL)
         assert await asyncio.to_thread(lambda: project.primary) != led
         assert page.complaints == []
 
