@@ -188,11 +188,15 @@ def test_after_a_restore_the_subscribers_get_the_applications_later_events_again
     joined.shell("quicksand backup")
     time.sleep(2)  # a backup's time has whole seconds
     moment = joined.server.sql("SELECT now()")
-    joined.server.sql(EMIT.format(100, "1::text"))
+    subject = joined.server.sql(EMIT.format(100, "1::text"))
     wait_for(joined, "count(*) = 1 FROM replies WHERE id = 100")
 
     assert "is not restored" in joined.shell(f"quicksand restore --in-place --confirm $STACK --to '{moment}'")
-    wait_for(joined, "count(*) = 2 FROM replies WHERE id = 100")
+    count = f"SELECT count(*) FROM outbox WHERE subject = '{subject}'"  # noqa: S608  the database's own id
+    assert until(lambda: joined.shell(f'quicksand admin primary -d approvals -Atc "{count}"').strip() == "1", 240, 1)
+
+    assert HOLDS in joined.shell("quicksand verify")
+    assert joined.server.sql("SELECT count(*) FROM replies WHERE id = 100") == "1"  # the second reply has the same id
 
 
 def test_neither_deleting_the_stack_nor_a_test_stack_touches_the_applications_database(joined):
