@@ -33,12 +33,12 @@ REJECTED_REPEATS = f"""
     SELECT id, subject, data ->> 'reason' AS reason FROM outbox
     WHERE type LIKE '%.repeat\\_rejected.v1' AND {CREATED_ID} >= $1
 """  # noqa: S608  a constant
-BACKWARD = """
+BACKWARD = f"""
     SELECT id, source, subject, sequence, before, before_id
-    FROM (SELECT *, lag(sequence) OVER handled AS before, lag(id) OVER handled AS before_id FROM inbox
+    FROM (SELECT *, lag(sequence) OVER handled AS before, lag(id) OVER handled AS before_id FROM {INBOX_EVENTS}
           WINDOW handled AS (PARTITION BY source, subject ORDER BY position)) AS row
     WHERE sequence < before
-"""
+"""  # noqa: S608  a constant
 EMITTED = "SELECT id, seq, sequence FROM outbox WHERE id = ANY($1)"
 LATE = "SELECT count(*) FROM inbox WHERE source ^@ 'late:'"  # counts events from `quicksand backfill --late`
 REPEATED = f"SELECT coalesce(sum(seen - 1), 0) FROM {INBOX_EVENTS} WHERE id >= $1"  # noqa: S608  a constant

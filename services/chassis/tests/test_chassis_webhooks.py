@@ -38,7 +38,7 @@ from chassis.schema.days import rotate_days
 from chassis.schema.tables import INBOX_RETENTION_DAYS, OUTBOX_RETENTION_DAYS
 from chassis.webhooks import Delivery, StandardSender, WebhookSettings, inbox, route, sign, webhook_router
 from quicksand.clients import sagas
-from quicksand.verify import snapshot
+from quicksand.verify import messages, snapshot
 
 SECRET, OTHER = "whsec_" + "QUJD" * 8, "whsec_" + "REVG" * 8
 NOTE = text("INSERT INTO notes (subject, word) VALUES (:subject, :word)")
@@ -233,6 +233,10 @@ async def test_the_tools_tell_a_webhook_from_an_event(site: Site) -> None:
     await site.post(body_of(subject=subject))
     assert await site.sql.fetch(snapshot.RECEIVED, subject, subject, UUID(int=0), []) == []
     assert [row["webhook"] for row in await site.sql.fetch(sagas.DELIVERIES, [subject], sagas.FIRST_ID)] == [True]
+    for number, word in enumerate("abba"):
+        body = body_of(word, subject=subject, timestamp=None)
+        assert await site.post(body, signed(body, f"id_{number}")) == (200, "handled")
+    assert await site.sql.fetch(messages.BACKWARD) == []
 
 
 def test_a_simulator_signs_without_the_libraries_of_a_service() -> None:
