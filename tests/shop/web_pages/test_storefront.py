@@ -21,6 +21,12 @@ from web_pages.conftest import Keep
 from web_pages.storefront import DESK, NOTICE_LINK, PHONE, RETRY_AFTER_SECONDS, Customer, Storefront, killed, part
 
 Look = Callable[[str], Awaitable[None]]
+STORED = """new Promise((resolve) => {
+  indexedDB.open("storefront").onsuccess = ({ target }) => {
+    const request = target.result.transaction("intentions").objectStore("intentions").getAll();
+    request.onsuccess = () => resolve(JSON.stringify(request.result.map((all) => [...all.values()])));
+  };
+})"""
 AN_HOUR_LATER = "{ const now = Date.now; Date.now = () => now() + 3600_000 }"
 
 
@@ -524,3 +530,18 @@ async def test_a_wrong_address_gets_a_page(buyer: Customer, place: str) -> None:
 
 async def test_markup_in_a_name_stays_text_and_axe_finds_nothing(buyer: Customer) -> None:
     await storefront.audit_every_view_of_a_product_named_like_markup(buyer)
+
+
+async def test_the_browser_keeps_no_address_and_no_card_of_a_finished_order(
+    page: Page, stack: NativeStack, shop: Shop
+) -> None:
+    await shop.opened()
+    visitor = Storefront(page, stack.url("edge"))
+    await visitor.go()
+    await visitor.buy("concert-floor", "tok_ok")
+    order_id = await visitor.order_id()
+    await visitor.says("Your tickets are booked")
+    await visitor.cancel()
+    await visitor.says("Your order is cancelled", "visitor@shop.example")
+    stored = await eventually(lambda: page.run(STORED), lambda text: text.count('"done"') == 2)
+    assert [each for each in (str(order_id), "visitor@shop.example", "tok_ok") if each in stored] == [str(order_id)]

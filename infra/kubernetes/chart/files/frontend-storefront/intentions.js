@@ -83,8 +83,10 @@ export class Intentions extends EventTarget {
     const options = { onRetry, mayRetry: () => this.all.get(key)?.state === "sending" && Date.now() < this.all.get(key).until };
     this.attempts.set(key, null);
     try {
-      const order = await (body ? this.api.place(body, key, options) : this.api.cancel(key, options));
-      await this.#update(key, ["sending", "unknown", "rejected"], { state: "done", order }); // it outranks another tab's rejection
+      // The record outlives the visit and the login, so it keeps the address and the card only while they are needed.
+      const { email, ...order } = await (body ? this.api.place(body, key, options) : this.api.cancel(key, options));
+      const done = { state: "done", order, body: body && { ...body, email: "", payment_token: "" } };
+      await this.#update(key, ["sending", "unknown", "rejected"], done); // it outranks another tab's rejection
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       if (error.status === 401) return onRetry(error); // it says nothing of earlier attempts, so a tab with a login must go on

@@ -48,7 +48,7 @@ export async function order(visit, id) {
   }
 
   showTicket(visit, parts, known.order);
-  offerCancellation(visit, parts, known.order.id, (order) => update({ order }));
+  offerCancellation(visit, parts, known.order.id, (order) => update({ order: { ...known.order, ...order } }));
   if (visit.settings.environment === "development") linkInbox(parts.inbox, known.order.email);
   update(known);
 
