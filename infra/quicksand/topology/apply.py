@@ -1,14 +1,14 @@
 """The topology job: applies definitions.json to the broker, and reports the remaining differences.
 
-The job adds and overwrites, but never deletes: an undeclared queue may hold messages, so only an operator may delete
-it.
+The job adds and overwrites, but deletes only a marker (`losses`): an undeclared queue may hold messages, so only an
+operator may delete it.
 """
 
 import os
 from collections.abc import Container, Sequence
 
 from chassis.runtime import crash_points
-from quicksand.topology import leftovers, members
+from quicksand.topology import leftovers, losses, members
 from quicksand.topology.drift import contains, differences
 from quicksand.topology.environment import reject_unknown_settings, secret
 from quicksand.topology.files import Definitions, Row, is_marker, users_of
@@ -49,7 +49,9 @@ def run(
         definitions = with_live_partitions(definitions, management)
         if while_serving:
             definitions = of_users(definitions, {row["name"] for row in management.get("users")})
-        lines = import_definitions(definitions, management) if change else []
+        if change:
+            losses.announce(definitions, management)
+            lines = import_definitions(definitions, management)
         lines += differences(definitions, management)
         gone = leftovers.removed_services(definitions, management.get("definitions"))
         if brokers > 1:

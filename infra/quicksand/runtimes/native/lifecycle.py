@@ -99,7 +99,7 @@ def up(layout: Layout, plan: Plan, report: Report, rollout: Rollout = NO_CHANGES
         complete = plans.is_complete(layout) and running == programs.keys()
         complete = complete and applied.exists() and applied.read_text() == wanted
         settled = (program.ready() and launching.is_up_to_date(layout, program) for program in programs.values())
-        if complete and not any(changes) and all(settled) and not rabbitmq.is_empty(layout, plan):
+        if complete and not any(changes) and all(settled) and not rabbitmq.lacks_topology(layout, plan):
             return False
         outdated = frozenset(name for name in changes.changed & running if split_instance(name)[0] in SERVICES)
         done = _needless_jobs(layout, plan, running, changes.changed, rollout)

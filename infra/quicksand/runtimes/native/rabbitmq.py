@@ -16,7 +16,7 @@ from quicksand.runtimes.native.plan import Plan
 from quicksand.runtimes.native.program import Program, installed
 from quicksand.stack import JOB_SECONDS, probes
 from quicksand.stack.alarms import REFUSAL, alarm
-from quicksand.topology.drift import differences
+from quicksand.topology.drift import contains, differences
 from quicksand.topology.files import read_definitions
 from quicksand.topology.leftovers import removed_services
 from quicksand.topology.management import Management, ManagementError
@@ -141,6 +141,16 @@ def is_empty(layout: Layout, plan: Plan) -> bool:
         return not _management(layout, plan).get("definitions")["queues"]
     except ManagementError:
         return False
+
+
+def lacks_topology(layout: Layout, plan: Plan) -> bool:
+    """Whether the broker responds, and the topology job would add or change something."""
+    broker = _management(layout, plan)
+    try:
+        wanted, live = with_live_partitions(read_definitions(), broker), broker.get("definitions")
+    except ManagementError:
+        return False
+    return not all(contains(live, section, rows) for section, rows in wanted.items())
 
 
 def has_topology(layout: Layout, plan: Plan) -> bool:
