@@ -126,7 +126,8 @@ class Room:
         assert await self.page.run(happened), f"'{words}' has not happened:\n{await self.text('#course')}"
 
     async def repair(self) -> None:
-        await self.page.click("#repair")
+        """Click the button, unless the drill has begun its own repair meanwhile."""
+        await self.page.run("document.querySelector('#repair:not([aria-disabled=true])')?.click()")
 
     async def ends_well(self, *expected: str) -> None:
         """Wait for the drill's end: everything works again, and `verify` finds at most the `expected` warnings."""

@@ -206,6 +206,8 @@ async def test_the_headline_drops_a_fault_when_its_repair_begins(stage: Stage, s
     await shown.page.until("document.querySelector('#course h2').innerText.includes('repairing')")
     assert (await shown.text("#now")).startswith("Everything works")
     await shown.step("The repair begins")
+    await shown.repair()
+    assert await shown.text("#repair") == "Repairing…"
 
 
 @pytest.mark.parametrize(
