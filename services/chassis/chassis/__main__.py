@@ -12,6 +12,8 @@ from chassis import cli, durations
 from chassis.schema.contracts import BreakingChangeError
 from chassis.schema.drift import import_models
 from chassis.schema.migrations import migrate
+lazy from chassis import describing, one_off  # they import optional parts
+lazy from chassis.check import command  # a service starts faster without it
 
 BREAKING_CHANGE = 3  # the exit status by which the Helm chart tells that from any other failure of the migration job
 
@@ -22,8 +24,6 @@ def serve(service: str) -> None:
 
 
 def _migrate(arguments: argparse.Namespace) -> None:
-    from chassis import describing  # noqa: PLC0415  it imports optional parts
-
     options = {name: getattr(arguments, name) for name in ("while_serving", "contracts_only", "wait_seconds")}
     try:
         migrate(arguments.service, code=describing.of_service(arguments.service), **options)
@@ -67,13 +67,9 @@ def main() -> None:
     if arguments.command == "migrate":
         _migrate(arguments)
     elif arguments.command == "check":
-        from chassis.check import command  # noqa: PLC0415  a service starts faster without it
-
         import_models(arguments.service)
         raise SystemExit(command.run(arguments.service, arguments.definitions))
     elif arguments.command in ("run-script", "run-job"):
-        from chassis import one_off  # noqa: PLC0415  it imports optional parts
-
         one_off.run(arguments)
     else:
         cli.run(arguments)

@@ -10,6 +10,7 @@ from chassis import engines
 from chassis.check import broker, database, issuer
 from chassis.check.findings import Finding, lines
 from chassis.service import ServiceSettings, SidecarSettings
+lazy from chassis.check import collector, redis  # their libraries are optional
 
 
 def run(service: str, definitions: str | None = None) -> int:
@@ -34,15 +35,11 @@ async def _findings(service: str, settings: ServiceSettings, definitions: str) -
         postgres = database.check(service, settings.database)
     checks = [postgres, broker.check(settings.broker, contract, definitions)]
     if group := getattr(settings, "redis", None):
-        from chassis.check import redis  # noqa: PLC0415  redis-py is an optional dependency
-
         checks.append(redis.check(service, group))
     if settings.token.issuer:
         checks.append(issuer.check(settings.token, production=settings.environment == "production"))
     endpoints = {"traces": settings.otlp_endpoint, "logs": settings.otlp_logs_endpoint}
     if any(endpoints.values()):
-        from chassis.check import collector  # noqa: PLC0415  needs the optional tracing packages
-
         checks += [collector.check(signal, endpoint) for signal, endpoint in endpoints.items() if endpoint]
     checks += [needs.check(settings) for needs in engines.modules(service, "needs")]
     return [finding for findings in await asyncio.gather(*checks) for finding in findings]

@@ -7,20 +7,18 @@ Standard output has all lines in any case. Without an endpoint the OpenTelemetry
 import os
 import time
 from collections.abc import Mapping
-from importlib import import_module
-from importlib.util import find_spec
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from opentelemetry.logs import SeverityNumber, get_logger_provider
+lazy from opentelemetry.exporter.otlp.proto.http.log_exporter import OTLPLogExporter
+lazy from opentelemetry.sdk.logs import LoggerProvider
+lazy from opentelemetry.sdk.logs.export import BatchLogRecordProcessor
+lazy from requests import Session
 
 from chassis.telemetry import otel
 from chassis.telemetry.logging import listeners
 from chassis.telemetry.tracing import STOP_SECONDS, TIMEOUT_SECONDS
 
-if TYPE_CHECKING:
-    from requests import Session
-
-_PRIVATE = "" if find_spec("opentelemetry.logs") else "_"  # the modules for logs are public since OpenTelemetry 1.46
-_api = import_module(f"opentelemetry.{_PRIVATE}logs")
-SeverityNumber = _api.SeverityNumber
 PATH = "/v1/logs"
 SEVERITIES = {
     "debug": SeverityNumber.DEBUG,
@@ -34,14 +32,13 @@ RECORD_FIELDS = {"event", "level", "time", "service", "trace_id", "span_id"}
 # Lines of these libraries are not exported, or a failed export would cause another export.
 EXPORTERS = {"opentelemetry", "urllib3", "requests"}
 
-_exporting: Any = None  # the SDK's `LoggerProvider`
+_exporting: LoggerProvider | None = None
 
 
-def exporter(endpoint: str, session: Session | None = None) -> Any:
+def exporter(endpoint: str, session: Session | None = None) -> OTLPLogExporter:
     """Create the exporter for this endpoint. `python -m chassis check` passes a `session` that records errors."""
-    module = import_module(f"opentelemetry.exporter.otlp.proto.http.{_PRIVATE}log_exporter")
     timeout = None if otel.otlp_variable("LOGS", "TIMEOUT") else TIMEOUT_SECONDS
-    return module.OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)
+    return OTLPLogExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)
 
 
 def start(service: str, endpoint: str) -> None:
@@ -49,18 +46,17 @@ def start(service: str, endpoint: str) -> None:
     global _exporting  # noqa: PLW0603  a process has one log
     # Without `endpoint`, leave the export to the service's own logger provider, if there is one. The service's
     # logger provider reads the `OTEL_` variables itself, and gets our warnings and errors through `logging`.
-    has_own = hasattr(_api.get_logger_provider(), "add_log_record_processor")
+    has_own = hasattr(get_logger_provider(), "add_log_record_processor")
     if otel.is_disabled() or (has_own and not endpoint):
         return
     # Ignore OTEL_EXPORTER_OTLP_ENDPOINT, because many tracing backends, such as Tempo and Jaeger, accept no logs.
     has_endpoint = bool(os.environ.get("OTEL_EXPORTER_OTLP_LOGS_ENDPOINT"))
     if not (exporters := [exporter(endpoint)] if endpoint else otel.exporters("LOGS", otlp_by_default=has_endpoint)):
         return
-    sdk, export = (import_module(f"opentelemetry.sdk.{_PRIVATE}{name}") for name in ("logs", "logs.export"))
-    _exporting = sdk.LoggerProvider(otel.resource(service), shutdown_on_exit=False)
+    _exporting = LoggerProvider(otel.resource(service), shutdown_on_exit=False)
     delay = otel.delay_millis("OTEL_BLRP_SCHEDULE_DELAY")
     for each in exporters:
-        _exporting.add_log_record_processor(export.BatchLogRecordProcessor(each, schedule_delay_millis=delay))
+        _exporting.add_log_record_processor(BatchLogRecordProcessor(each, schedule_delay_millis=delay))
     listeners.append(_send)
 
 

@@ -5,12 +5,11 @@ import os
 import threading
 from collections.abc import Callable
 from importlib.metadata import entry_points
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
+
+lazy from opentelemetry.sdk.resources import OTELResourceDetector, Resource  # optional, and slow to import
 
 from chassis.telemetry.logging import get_logger
-
-if TYPE_CHECKING:
-    from opentelemetry.sdk.resources import Resource
 
 EXPORT_SECONDS = 1.0  # the export interval; a killed process loses what it has recorded since its last export
 OTLP_EXPORTERS = {"http/protobuf": "otlp_proto_http", "grpc": "otlp_proto_grpc"}  # their entry points, by protocol
@@ -51,8 +50,6 @@ def exporters(signal: Signal, *, otlp_by_default: bool) -> list[Any]:
 
 def resource(service: str) -> Resource:
     """Describe this process, named `service` unless `OTEL_SERVICE_NAME` or `OTEL_RESOURCE_ATTRIBUTES` is set."""
-    from opentelemetry.sdk.resources import OTELResourceDetector, Resource  # noqa: PLC0415  slow to import
-
     return Resource.create({"service.name": service}).merge(OTELResourceDetector().detect())
 
 

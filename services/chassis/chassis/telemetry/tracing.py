@@ -10,20 +10,19 @@ global tracer provider. Otherwise each call here costs one comparison, and the S
 
 from collections.abc import Mapping
 from contextlib import AbstractContextManager, nullcontext
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from opentelemetry import trace
 from opentelemetry.context import Context
 from opentelemetry.trace import NonRecordingSpan, SpanKind, StatusCode, Tracer, get_current_span, use_span
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
+lazy from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
+lazy from opentelemetry.sdk.trace import SpanProcessor, TracerProvider
+lazy from opentelemetry.sdk.trace.export import BatchSpanProcessor
+lazy from requests import Session
 
 from chassis.telemetry import otel
 from chassis.telemetry.logging import get_logger
-
-if TYPE_CHECKING:
-    from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
-    from opentelemetry.sdk.trace import SpanProcessor
-    from requests import Session
 
 HEADER = "traceparent"
 PATH = "/v1/traces"
@@ -42,8 +41,6 @@ _processors: list[SpanProcessor] = []
 
 def exporter(endpoint: str, session: Session | None = None) -> OTLPSpanExporter:
     """Create the exporter for this endpoint. `python -m chassis check` passes a `session` that records errors."""
-    from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415  loaded lazily
-
     timeout = None if otel.otlp_variable("TRACES", "TIMEOUT") else TIMEOUT_SECONDS
     return OTLPSpanExporter(endpoint.rstrip("/") + PATH, timeout=timeout, session=session)
 
@@ -81,9 +78,6 @@ def _collector(url: str) -> str:
 
 def _export(service: str, exporters: list[Any]) -> None:
     global _own_tracer_provider  # noqa: PLW0603
-    from opentelemetry.sdk.trace import TracerProvider  # noqa: PLC0415
-    from opentelemetry.sdk.trace.export import BatchSpanProcessor  # noqa: PLC0415
-
     if isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
         _own_tracer_provider = TracerProvider(resource=otel.resource(service), shutdown_on_exit=False)
         trace.set_tracer_provider(_own_tracer_provider)
