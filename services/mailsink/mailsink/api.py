@@ -22,6 +22,7 @@ DEFAULT_PAGE, MAX_PAGE = 50, 10_000
 MAX_NUMBER = 2**63 - 1
 BODY_LIMIT_BYTES = 1024 * 1024
 MAX_SOURCES = 1000
+TIME_COLUMNS = {"mails": "received_at", "log": "at"}
 MOMENT = TypeAdapter(AwareDatetime)
 # An email's HTML is untrusted: it may use inline styles, but runs no script, loads nothing, and has its own origin.
 VIEW_POLICY = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:"
@@ -147,7 +148,8 @@ class Api:
         """Return the row number after which a page begins, and its size. Without `after`, it begins at `since`."""
         after, since = _int_parameter(request, "after", 0, MAX_NUMBER), request.query_params.get("since")
         try:
-            after = after or (self._mailbox.last_before(table, MOMENT.validate_python(since)) if since else 0)
+            if since and not after:
+                after = self._mailbox.last_before(table, MOMENT.validate_python(since), TIME_COLUMNS[table])
         except ValidationError, OverflowError:
             raise BadRequest("since must be a time with its zone, such as 2030-01-31T12:00:00Z") from None
         return after, _int_parameter(request, "limit", DEFAULT_PAGE, MAX_PAGE)

@@ -1,7 +1,7 @@
 """Parsing of raw emails. Malformed input never raises: characters that cannot be decoded are replaced."""
 
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC
 from email import message_from_bytes
 from email.errors import MessageError
 from email.header import decode_header, make_header
@@ -114,8 +114,3 @@ def _date(message: Message) -> str | None:
         return (date if date.tzinfo else date.replace(tzinfo=UTC)).astimezone(UTC).isoformat()
     except ValueError, TypeError, IndexError, OverflowError:
         return None
-
-
-def now() -> str:
-    """Return the current UTC time in the format in which it is stored."""
-    return datetime.now(UTC).isoformat(timespec="milliseconds")

@@ -9,12 +9,11 @@ import json
 import sqlite3
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime
-from typing import Any, Literal
+from typing import Any
 
-from mailsink.mail import now, summarise
+from mailsink.mail import summarise
 from mailsink.search import Filter
-from simulator import Store
+from simulator import Store, timestamp
 
 SCHEMA = """
 CREATE TABLE IF NOT EXISTS mails (
@@ -38,7 +37,6 @@ OF_LOCAL_PARTS = """
     CROSS JOIN mails ON message_id >= wanted.value || '@' AND message_id < wanted.value || 'A'
     LEFT JOIN sources USING (n) ORDER BY n DESC
 """
-TIME_COLUMNS = {"mails": "received_at", "log": "at"}
 LOG = "INSERT INTO log VALUES (NULL, ?, ?, ?, ?, ?, ?, ?)"
 
 Row = dict[str, Any]
@@ -57,7 +55,7 @@ class Reply:
 
     def write(self, db: sqlite3.Connection) -> int:
         """Insert the reply into the log, and return its row number."""
-        values = (self.command, self.sender, self.recipient, self.message_id, self.text, int(self.heard), now())
+        values = (self.command, self.sender, self.recipient, self.message_id, self.text, int(self.heard), timestamp())
         return db.execute(LOG, values).lastrowid or 0
 
 
@@ -71,7 +69,7 @@ class Mailbox(Store):
         """Store an email, and return its number once it is durable. Raises `StoreError` if it was not stored."""
         summary = summarise(raw, recipients)
         addresses = json.dumps(summary.addresses, ensure_ascii=False)
-        row = (summary.message_id, summary.subject, addresses, sender, len(raw), now(), summary.snippet)
+        row = (summary.message_id, summary.subject, addresses, sender, len(raw), timestamp(), summary.snippet)
 
         def write(db: sqlite3.Connection) -> int:
             number = db.execute(INSERT_MAIL, row).lastrowid
@@ -87,12 +85,6 @@ class Mailbox(Store):
     def replies(self, after: int, limit: int) -> list[Row]:
         """At most `limit` of the logged replies with numbers above `after`, oldest first."""
         return [{**row, "heard": bool(row["heard"])} for row in self.numbered("log", after, limit)]
-
-    def last_before(self, table: Literal["mails", "log"], moment: datetime) -> int:
-        """Return the number of the last row that is older than `moment`, or 0. Only the newer rows are read."""
-        query = f"SELECT n FROM {table} WHERE {TIME_COLUMNS[table]} < ? ORDER BY n DESC LIMIT 1"  # noqa: S608  fixed SQL
-        row = self.reader.execute(query, (moment.astimezone(UTC).isoformat(timespec="milliseconds"),)).fetchone()
-        return int(row[0]) if row else 0
 
     async def delete(self, numbers: Sequence[int] | None = None) -> int:
         """Delete these emails, or by default all emails and the log. Return the number of deleted emails."""

@@ -10,14 +10,14 @@ import sqlite3
 import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass, field, fields
-from datetime import UTC, date, datetime
+from datetime import date
 from operator import attrgetter
 from secrets import token_hex
 from typing import Any, Literal
 
 from provider.charges import BY_HAND, Charge, Outcome, Part, Status, Step
 from provider.problems import Problem
-from simulator import Store, StoreError
+from simulator import Store, StoreError, timestamp
 
 SCHEMA = """
 CREATE TABLE IF NOT EXISTS charges (
@@ -176,12 +176,6 @@ class Ledger(Store):
         }
         return {name: [dict(row) for row in rows] for name, rows in found.items()}
 
-    def last_before(self, table: Literal["ledger", "requests"], moment: datetime) -> int:
-        """The number of the last row that is older than `moment`, or 0. Only the newer rows are read."""
-        query = f"SELECT n FROM {table} WHERE at < ? ORDER BY n DESC LIMIT 1"  # noqa: S608  our own names
-        row = self.reader.execute(query, (moment.astimezone(UTC).isoformat(timespec="milliseconds"),)).fetchone()
-        return int(row[0]) if row else 0
-
     def requests(self, after: int, limit: int) -> list[dict[str, Any]]:
         """Return up to `limit` logged requests with numbers above `after`. A negative `after` counts from the end."""
         start = after if after >= 0 else self.reader.execute(LAST).fetchone()[0] + after
@@ -200,7 +194,7 @@ class Ledger(Store):
 
 def _apply_step(db: sqlite3.Connection, key: str, step: Step, logged: LoggedRequest | None) -> Outcome | Problem:
     """Apply the step and store its outcome. The request is logged even if the step rejects it."""
-    at = _now()
+    at = timestamp()
     charge = _find(db, key) or Charge(key)
     try:
         result: Outcome | Problem = step(charge)
@@ -231,12 +225,8 @@ def _enqueue(db: sqlite3.Connection, outcome: Outcome, delays: list[float]) -> l
     charge, is_by_hand = outcome.charge, any(part.key.startswith(BY_HAND) for part in outcome.parts)
     type_ = "charge.dispute.updated" if outcome.is_dispute else "charge.refunded" if is_by_hand else "charge.updated"
     data = {"key": charge.key, "id": charge.id, "status": charge.status}
-    message = f"msg_{token_hex(12)}", json.dumps({"type": type_, "timestamp": _now(), "data": data}).encode()
+    message = f"msg_{token_hex(12)}", json.dumps({"type": type_, "timestamp": timestamp(), "data": data}).encode()
     return [Webhook(*row) for delay in delays for row in db.execute(ENQUEUE, (*message, time.time() + delay))]
-
-
-def _now() -> str:
-    return datetime.now(UTC).isoformat(timespec="milliseconds")
 
 
 def _write(db: sqlite3.Connection, outcome: Outcome, at: str) -> None:

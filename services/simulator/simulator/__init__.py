@@ -2,6 +2,6 @@
 
 from simulator.page import page
 from simulator.process import serve
-from simulator.store import Store, StoreError
+from simulator.store import Store, StoreError, timestamp
 
-__all__ = ["Store", "StoreError", "page", "serve"]
+__all__ = ["Store", "StoreError", "page", "serve", "timestamp"]

@@ -9,6 +9,7 @@ import sqlite3
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any, ClassVar
 
@@ -61,6 +62,12 @@ class Store:
         query = f"SELECT * FROM {table} WHERE n > ? ORDER BY n LIMIT ?"  # noqa: S608  our own names
         return [dict(row) for row in self.reader.execute(query, (after, limit))]
 
+    def last_before(self, table: str, moment: datetime, column: str = "at") -> int:
+        """Return the number of the last row that is older than `moment`, or 0. Only the newer rows are read."""
+        query = f"SELECT n FROM {table} WHERE {column} < ? ORDER BY n DESC LIMIT 1"  # noqa: S608  our own names
+        row = self.reader.execute(query, (timestamp(moment),)).fetchone()
+        return int(row[0]) if row else 0
+
     async def close(self) -> None:
         """Commit the queued writes, then close the file."""
         if self._committing is not None:
@@ -95,6 +102,11 @@ class Store:
                 self._writer.execute("ROLLBACK")
             raise
         return results
+
+
+def timestamp(moment: datetime | None = None) -> str:
+    """Format a time, by default now, as it is stored: in UTC, so that the texts sort by time."""
+    return (moment or datetime.now(UTC)).astimezone(UTC).isoformat(timespec="milliseconds")
 
 
 def _connect(file: Path, schema: str) -> sqlite3.Connection:
