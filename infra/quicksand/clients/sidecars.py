@@ -14,7 +14,7 @@ from uuid import UUID
 import asyncpg
 
 from quicksand.clients.broker import subscriptions
-from quicksand.clients.database import Connection, Node, kept_since
+from quicksand.clients.database import Connection, Node, first_id, kept_since
 
 RUNBOOK = "SidecarRestored"
 PAGE = 10_000  # events per query
@@ -77,7 +77,7 @@ async def compare(
     if is_restored:  # look back to the dump's newest event, which may be older than `since`
         since, pages = min(since, await own.fetchval(NEWEST) or since), None
     elif start:
-        since = max(since, UUID(int=int(start.timestamp() * 1000) << 80))
+        since = max(since, first_id(start))
     missing: dict[UUID, asyncpg.Record] = {}
     for subscriber in databases.keys() & {name for names in subscriptions()[sidecar].values() for name in names}:
         async for page in _received(databases[subscriber], sidecar, since, pages):

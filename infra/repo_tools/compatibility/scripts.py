@@ -2,10 +2,10 @@
 
 import json
 import os
-import subprocess
 from pathlib import Path
 from typing import Any
 
+from quicksand.base import programs
 from quicksand.base.checkout import PYTHON
 from quicksand.base.errors import StackError
 
@@ -13,13 +13,8 @@ from quicksand.base.errors import StackError
 def read(what: str, tree: Path, *arguments: str) -> Any:
     """Run `<what>.py` from this directory, and parse the JSON that it prints. Raises `StackError` if it fails."""
     paths = [tree / "infra", tree / "loadtest", *sorted((tree / "services").glob("*/"))]
-    done = subprocess.run(  # noqa: S603  our own script
-        [PYTHON, "-P", Path(__file__).with_name(f"{what}.py"), *arguments],
-        env=os.environ | {"PYTHONPATH": os.pathsep.join(map(str, paths))},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
+    command: list[str | Path] = [PYTHON, "-P", Path(__file__).with_name(f"{what}.py"), *arguments]
+    done = programs.run(command, env=os.environ | {"PYTHONPATH": os.pathsep.join(map(str, paths))}, check=False)
     if done.returncode:
         raise StackError(f"the {what} of {tree} cannot be read: {done.stderr.strip().splitlines()[-1]}")
     return json.loads(done.stdout.splitlines()[-1])  # take the last line, because a module may print when imported

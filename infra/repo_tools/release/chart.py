@@ -3,10 +3,10 @@
 import json
 import re
 import shutil
-import subprocess
 import tempfile
 from pathlib import Path
 
+from quicksand.base import programs
 from quicksand.base.checkout import CHECKOUT, version
 from quicksand.base.errors import StackError
 from quicksand.runtimes.kubernetes import chart_files, lab
@@ -49,7 +49,4 @@ def _with_images(values: str, **fields: str) -> str:
 def _helm(*arguments: str) -> str:
     if not (helm := shutil.which("helm") or lab.program("helm")):
         raise StackError("there is no helm command here: install it, and put it on the PATH")
-    done = subprocess.run([helm, *arguments], capture_output=True, text=True, check=False)  # noqa: S603  no shell
-    if done.returncode:
-        raise StackError(f"helm {arguments[0]} failed: {' '.join(done.stderr.split())}")
-    return done.stdout
+    return programs.run([helm, *arguments], name=f"helm {arguments[0]}").stdout

@@ -8,7 +8,7 @@ import aiohttp
 from pydantic_core import to_json
 
 from quicksand.clients import mailbox
-from quicksand.clients.http import NotThereError
+from quicksand.clients.http import NotThereError, Pages
 from quicksand.verify.spool import Row, Spool, subject_of
 from quicksand_payment_ops.stripe_account import StripeAccount
 from shop.invariants import outside
@@ -38,7 +38,7 @@ class ExternalReader:
             self._add([Row(subject_of(row["key"]), "request", to_json(row)) for row in page])
             self.failures.add(outside.failures_of(page))
 
-    async def _read_ledger(self, pages: outside.Pages) -> None:
+    async def _read_ledger(self, pages: Pages) -> None:
         async for page in pages:
             self._add([Row(subject_of(row["key"]), "entry", to_json(row)) for row in page])
 

@@ -1,14 +1,15 @@
 """Pages through the external records: the provider's ledger and request log, and the mail server's emails and log."""
 
 from collections import defaultdict
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import Iterable
 from datetime import datetime
+from itertools import batched
 from typing import Any
 
 import aiohttp
 
 from quicksand.clients import mailbox
-from quicksand.clients.http import ask, pages
+from quicksand.clients.http import Pages, ask, pages
 from shop.invariants.contents import content_of, read_each, read_sources
 from shop.invariants.mails import DOMAIN
 from shop.invariants.rows import Entry, Mail, ProviderRequest
@@ -18,7 +19,6 @@ SOURCES_AT_A_TIME = 500
 TO = ("To", "Cc", "Bcc")  # the mail server lists a recipient that no header names under Bcc
 
 Document = dict[str, Any]
-Pages = AsyncIterator[list[Document]]
 
 
 def ledger_pages(client: aiohttp.ClientSession, url: str, since: datetime | None = None) -> Pages:
@@ -47,8 +47,7 @@ async def whole_mail_pages(client: aiohttp.ClientSession, url: str) -> Pages:
     Emails stored by the first release of the simulator have no snippet. They stay without text, and so go unchecked.
     """
     async for page in mail_pages(client, url):
-        for start in range(0, len(page), SOURCES_AT_A_TIME):
-            mails = page[start : start + SOURCES_AT_A_TIME]
+        for mails in batched(page, SOURCES_AT_A_TIME, strict=False):
             sources = await read_sources(client, url, [mail["ID"] for mail in mails])
             yield [_with_content(mail, sources.get(mail["ID"])) for mail in mails]
 

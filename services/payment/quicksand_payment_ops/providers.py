@@ -12,7 +12,7 @@ import aiohttp
 
 from quicksand.base.errors import StackError
 from quicksand.clients.database import Connection
-from quicksand.clients.http import ask
+from quicksand.clients.http import ask, pages
 from quicksand_payment_ops.stripe_account import KEY, Document, StripeAccount
 
 PAGE = 10_000
@@ -47,12 +47,9 @@ class Providers:
         self._intents: defaultdict[str, list[str]] = defaultdict(list)
 
     async def ledger_pages(self, since: datetime | None = None) -> AsyncIterator[list[Document]]:
-        window = {"since": since.isoformat()} if since else {}
-        after = 0 if self._url else None
-        while after is not None:
-            response = await ask(self._client, "GET", f"{self._url}/v1/ledger", after=after, limit=PAGE, **window)
-            after = response["next"]
-            yield response["entries"]
+        if self._url:
+            async for page in pages(self._client, f"{self._url}/v1/ledger", "entries", limit=PAGE, since=since):
+                yield page
         if self._stripe:
             async for page in self._stripe.ledger_pages(self._client, since):
                 for entry in page:

@@ -14,6 +14,7 @@ The filter expires, and is then filled again. Otherwise it would permanently exc
 import hashlib
 import random
 from collections.abc import Awaitable, Callable, Iterable
+from itertools import batched
 
 from chassis.cache.redis import Redis, Script
 
@@ -57,10 +58,8 @@ class Bloom:
         mark = FILLED + 1 + random.randrange(MARKS)  # noqa: S311  not a secret
         await self._set([mark])
         await self._redis.call(lambda client: client.expire(self._bits, TTL_SECONDS))
-        keys = await read_keys()
-        for start in range(0, len(keys), KEYS_PER_STEP):
-            some = keys[start : start + KEYS_PER_STEP]
-            if not await self._set((bit for key in some for bit in _bits(key)), mark):
+        for keys in batched(await read_keys(), KEYS_PER_STEP, strict=False):
+            if not await self._set((bit for key in keys for bit in _bits(key)), mark):
                 return False
         return await self._set([FILLED], mark)
 

@@ -14,6 +14,7 @@ import aiohttp
 
 from quicksand.clients.database import Node
 from quicksand.clients.history import Line
+from quicksand.clients.http import Pages
 from quicksand.verify.progress import progress
 from quicksand.verify.spool import FIRST, Row, Slice, Spool, array
 from shop.history.lines import OK, Cancelled, Placed
@@ -71,7 +72,7 @@ class Stored(NamedTuple):
     with_operator: bool = False  # its refund has failed for good and is an operator's, or waits for a dispute
 
 
-async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: outside.Pages, mailsink: str) -> None:
+async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: Pages, mailsink: str) -> None:
     """Copy the ledger and the emails to the spool. Raises `StackError`."""
     with progress("reading") as advance:
         async for page in ledger:
