@@ -128,9 +128,7 @@ class Addresses:
         )
 
 
-def _with_sidecars[AddressesT: "Addresses"](
-    found: AddressesT, given: Mapping[str, str], settings: Settings
-) -> AddressesT:
+def _with_sidecars[T: Addresses](found: T, given: Mapping[str, str], settings: Settings) -> T:
     if not SIDECARS:
         return found
     roles = {name: sidecar_variables(name, given, settings)["QS_DATABASE_USER"] for name in SIDECARS}

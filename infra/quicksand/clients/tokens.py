@@ -20,8 +20,4 @@ class Tokens(Signer):
         """
         if stack is None and (file := given.get("TOKEN_SIGNING_KEY")):
             return cls(Path(file), production=given.get("ENVIRONMENT") == "production")
-        return cls(_key_of(stack or given.get("STACK")))
-
-
-def _key_of(name: str | None) -> Path:
-    return runtimes.running(name).signing_key
+        return cls(runtimes.running(stack or given.get("STACK")).signing_key)

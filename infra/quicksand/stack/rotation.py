@@ -40,10 +40,8 @@ def rotate(stack: Stack, kinds: Collection[str]) -> None:
     """Rotate the secrets of these kinds, and of any kind whose rotation was interrupted. Raises `StackError`."""
     directory = stack.own_secrets
     with _rotation_lock(directory):
-        for (
-            user
-        ) in passwords.FILES:  # validate each file: reading raises if servers and services would parse it differently
-            passwords.read(directory, user)
+        for user in passwords.FILES:
+            passwords.read(directory, user)  # raises if servers and services would parse the file differently
         found = {path: read(directory / path) for path in passwords.FILES.values()}
         wanted = {*kinds, *(_kind(path) for path, lines in found.items() if len(lines) > 1)}
         old = {path: lines for path, lines in found.items() if _kind(path) in wanted and path not in EXTERNAL}

@@ -291,9 +291,8 @@ def _republish_scripts() -> Iterator[str]:
 
 def _swap(stack: Stack, first: str, leader: str, signals: Signals, lock: RestoreLock, report: Report) -> None:  # noqa: PLR0917  a step of `in_place`
     """Restart the nodes on the recovered data. The node `first` has that data, and the other nodes copy it."""
-    signals.complete(
-        run_on_node, stack, first, "succeed"
-    )  # mark the recovered data for use, before others discard theirs
+    # Mark the recovered data for use, before others discard theirs.
+    signals.complete(run_on_node, stack, first, "succeed")
     for node in sorted(stack.postgres_nodes, key=leader.__eq__):  # the primary last, so that no standby is promoted
         report(f"stopping {node}")
         if node != first:

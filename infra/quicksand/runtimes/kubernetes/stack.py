@@ -24,10 +24,7 @@ from quicksand.runtimes.kubernetes.release import INSTANCE, Pod, Release
 from quicksand.stack import Client, Component, Settings, StackError, remembered
 from quicksand.stack.probes import parse_waiting
 from quicksand.stack.stack import LockSite
-lazy from quicksand.runtimes.kubernetes.install import (
-    install,  # only this needs PyYAML
-    uninstall,  # needs PyYAML
-)
+lazy from quicksand.runtimes.kubernetes.install import install, uninstall  # only these need PyYAML
 
 SUPERUSER = ("env", "PGUSER=postgres", "PGHOST=/run/postgresql")
 # A script that runs in a service's container, and prints why the service is not ready.

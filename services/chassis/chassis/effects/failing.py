@@ -10,7 +10,6 @@ import time
 from dataclasses import dataclass
 
 from chassis.effects.effect import Attempt
-from chassis.resilience.breaker import Clock
 
 # A tenant or a kind is failing once this many first attempts have failed in a row. The tenant's threshold is lower, so
 # that one tenant's failures are not blamed on the whole kind.
@@ -38,8 +37,7 @@ class Streak:
 class Failing:
     """Tracks which kinds and tenants keep failing at one dependency, in this process."""
 
-    def __init__(self, clock: Clock = time.monotonic) -> None:
-        self._clock = clock
+    def __init__(self) -> None:
         self._streaks: dict[Group, Streak] = {}  # ordered by the time of the last failure, oldest first
         self._success_began = self._recovered_at = -math.inf
 
@@ -51,7 +49,7 @@ class Failing:
     @property
     def recovering(self) -> bool:
         """Whether a failing kind has just had a success. Older effects of that kind may still fail."""
-        return self._clock() - self._recovered_at < RECOVERY_SECONDS
+        return time.monotonic() - self._recovered_at < RECOVERY_SECONDS
 
     def has(self, kind: str, tenant: str | None = None) -> bool:
         """Whether this kind keeps failing for this tenant, or for all tenants if `tenant` is `None`."""
@@ -69,7 +67,7 @@ class Failing:
         """Whether a recent call has succeeded that began after this effect, its tenant or its kind started to fail."""
         own = attempt.leased_at - attempt.age_seconds if attempt.tries > 1 else math.inf
         tenant = math.inf if attempt.tenant is None else self._since((attempt.kind, attempt.tenant))
-        age_seconds = self._clock() - self._success_began
+        age_seconds = time.monotonic() - self._success_began
         kind = self._since((attempt.kind, None)) if age_seconds < KIND_PROOF_SECONDS else math.inf
         return age_seconds < PROOF_SECONDS and min(own, tenant, kind) < self._success_began
 
@@ -81,7 +79,7 @@ class Failing:
         """End the streaks of the effect's kind and tenant."""
         if self._streaks:
             if self.has(attempt.kind):
-                self._recovered_at = self._clock()
+                self._recovered_at = time.monotonic()
             self._streaks.pop((attempt.kind, None), None)
             self._streaks.pop((attempt.kind, attempt.tenant), None)
 
@@ -97,7 +95,7 @@ class Failing:
         self._success_began = -math.inf
 
     def _extend(self, group: Group, began: float) -> None:
-        now, streak = self._clock(), self._streaks.pop(group, None)
+        now, streak = time.monotonic(), self._streaks.pop(group, None)
         if streak is None or now - streak.last > FORGET_SECONDS:
             # Date the streak from the middle of the call. The call's end is too late, because a hanging call has failed
             # long before its timeout. The start is too early, because a concurrent call may have succeeded just before
@@ -111,6 +109,6 @@ class Failing:
     def _since(self, group: Group) -> float:
         """Return when the group began to fail, or infinity if it is not failing."""
         streak, enough = self._streaks.get(group), KIND_FAILURES if group[1] is None else TENANT_FAILURES
-        if streak is None or streak.failures < enough or self._clock() - streak.last > FORGET_SECONDS:
+        if streak is None or streak.failures < enough or time.monotonic() - streak.last > FORGET_SECONDS:
             return math.inf
         return streak.since
