@@ -18,6 +18,7 @@ SHARD = 1
 PAID, DECLINED = {"tok_ok": 1}, {"tok_declined": 1}
 EVENTS = "SELECT type || ' ' || id || ' of order ' || subject FROM outbox WHERE type = $1 AND shard = $2"
 REPEATED = "SELECT count(*) FROM effects WHERE attempt - untried > 1 AND done_at < created_at + interval '1 s'"
+RECEIVED = "SELECT count(*) FROM inbox WHERE id = ANY($1)"
 UNPUBLISHED = "SELECT count(*) FROM outbox WHERE published_at IS NULL"
 
 
@@ -49,6 +50,8 @@ async def test_an_unbound_queue_is_named_with_every_event_that_did_not_reach_it(
     lost = verdict.findings[10]["notification never received order.cancelled.v1"]
     assert sorted(lost) == await events_of(system, "order.cancelled.v1") != []
     assert len(verdict.findings[5]["an expected email was never requested"]) == len(lost)
+    ids = [UUID(name.split()[1]) for name in lost]  # the topology job has them republished
+    await eventually(lambda: system.books.value("notifications", RECEIVED, ids), lambda count: count == len(ids))
 
 
 async def test_a_purged_queue_is_named_with_every_event_that_was_in_it(system: System) -> None:
