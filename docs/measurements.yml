@@ -197,22 +197,25 @@ Tools:
   Commands in a project:
     - command: time quicksand COMMAND
       hardware: two cores of an AMD EPYC
-      commit: "9f6b7e3"
+      commit: "525c71d"
       results: |
-        CPU seconds in a project with five services, on the native runtime. Medians of three runs, and one run of `init` and of
-        the default `explore`. Other programs kept both cores busy, and runs differ by up to a fifth.
+        CPU seconds in a project with five services, on the native runtime and Python 3.15, each release with its own libraries.
+        Medians of two to four runs. Other programs kept both cores busy, and runs differ by up to a fifth. `init` ran once, and for
+        1.5.0 earlier and on Python 3.14.
 
-        | | 1.5.0, on Python 3.14 | now |
+        | | 1.5.0 | now |
         |---|---:|---:|
-        | `init`, with its libraries | 18.9 | 16.2 |
-        | `new-service --dry-run` | 9.4 | 8.5 |
-        | `generate` | 3.6 | 2.6 |
-        | `new-migration` | 3.3 | 3.5 |
-        | `test`, of one service | 4.7 | 4.3 |
-        | `explore`, which reached its limit of 60 s | 50 | 44 |
-        | `up` after an edit, and the service's two starts | 4.4 + 3.4 | 4.2 + 3.2 |
-        | `status` | 0.3 | 0.3 |
-        | `doctor` | 0.7 | 0.7 |
+        | `init`, with its libraries | 18.9 | 17.5 |
+        | `new-service --dry-run` | 9.5 | 8.5 |
+        | `generate` | 3.1 | 1.9 |
+        | `new-migration` | 3.2 | 2.1 |
+        | `test`, of one service | 4.6 | 3.0 |
+        | `explore --further 100 --seed 0`: 186 histories, with two workers | 35 | 36 |
+        | `up` after an edit, without the service's two starts | 4.4 | 2.8 |
+        | `status` | 0.3 | 0.25 |
+        | `doctor` | 0.8 | 0.5 |
+
+        Without options, `explore` searches for 60 s. Most of that time goes into the services' own transactions.
   Explore:
     - command: pytest -s tests/projects/explore
       hardware: two cores of an AMD EPYC
