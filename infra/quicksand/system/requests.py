@@ -7,7 +7,7 @@ from typing import Any
 
 from starlette.types import Receive, Scope, Send
 
-from chassis.http.peer_errors import PeerError
+from chassis.http.peers import PeerError
 from chassis.http.problems import SYSTEMIC_ERROR
 from chassis.testing.routes import exchange
 from quicksand.base.errors import StackError

@@ -11,11 +11,10 @@ import asyncio
 import json
 import ssl
 import time
-from functools import partial
 from http import HTTPStatus
 
+import aiohttp
 import jwt
-lazy import aiohttp  # slow to import, so only the constructor of an `Issuer` loads it
 
 from chassis.http import metrics
 from chassis.http.keys import Keys, KeySetError, NoKeyError, TokenSettings, listed, parse
@@ -48,12 +47,11 @@ class Issuer:
             if production and url and not _is_https(url):
                 raise SettingsError(f"wrong settings: QS_TOKEN_{name} is {url}: use https in production")
         try:
-            tls = ssl.create_default_context(cafile=settings.ca_file or None)
+            self._tls = ssl.create_default_context(cafile=settings.ca_file or None)
         except OSError as error:
             raise SettingsError(
                 f"wrong settings: QS_TOKEN_CA_FILE {settings.ca_file}: {error.strerror}; name a file in PEM"
             ) from None
-        self._connector = partial(aiohttp.TCPConnector, ssl=tls)
         self.url = settings.issuer
         self.failure = ""  # why the last fetch has failed
         self._settings = settings
@@ -103,7 +101,7 @@ class Issuer:
 
     async def fetch(self) -> Keys:
         """Fetch the usable keys that the issuer publishes now. Raises `IssuerError`."""
-        connector = self._connector()
+        connector = aiohttp.TCPConnector(ssl=self._tls)
         try:
             async with asyncio.timeout(self.timeout_seconds), aiohttp.ClientSession(connector=connector) as session:
                 if not self._settings.keys_url and (self.failure or time.monotonic() >= self._discovery_due):

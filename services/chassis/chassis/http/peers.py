@@ -6,15 +6,14 @@ These calls only read. Services change each other's state through events.
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any, ClassVar, Self
 
+import aiohttp
 from opentelemetry.trace import SpanKind
 from starlette.requests import Request
-lazy import aiohttp  # slow to import, so only the constructor of a `Peer` loads it
 
 from chassis.data import consistency
 from chassis.http import authentication
 from chassis.resilience import BreakerPolicy, Guard, Policy
 from chassis.telemetry import tracing
-lazy from chassis.http.peer_errors import PeerError, is_at_fault
 
 CORRELATION_HEADER = "X-Correlation-Id"
 
@@ -30,6 +29,12 @@ POLICY = Policy(
 )
 
 
+class PeerError(aiohttp.ClientError):
+    def __init__(self, name: str, status: int) -> None:
+        super().__init__(f"{name} responded {status}")
+        self.at_fault = status >= 500 or status == 429
+
+
 class Peer:
     """A client for queries to another service, made on behalf of a request. Pass it to the service's `Clients`.
 
@@ -43,7 +48,7 @@ class Peer:
 
     def __init__(self, name: str, url: str) -> None:
         self.name = name
-        self.guard = Guard(name, POLICY, blames=is_at_fault)
+        self.guard = Guard(name, POLICY, blames=lambda error: not isinstance(error, PeerError) or error.at_fault)
         self._url = url
         self._http: aiohttp.ClientSession | None = None
 
