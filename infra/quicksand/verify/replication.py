@@ -16,6 +16,7 @@ TABLES = """
     SELECT relname FROM pg_class
     WHERE relnamespace = CAST(current_schema() AS regnamespace) AND relkind IN ('r', 'p') AND NOT relispartition
       AND relname NOT IN ('heartbeat', 'members')  -- change every second, also at rest
+      AND relpersistence = 'p'  -- an unlogged table is not replicated
     ORDER BY relname
 """
 POSITION = "SELECT pg_current_wal_lsn() - CAST('0/0' AS pg_lsn)"
@@ -109,5 +110,6 @@ async def _sums(connection: Connection, without: Container[str]) -> Sums:
 
 
 def _query(table: str) -> str:
-    checksum = "CAST(coalesce(sum(hash_record_extended(row, 0)), 0) AS numeric)"
+    # Hash the row's text, because some types have no hash function, such as `json` and `vector`.
+    checksum = "CAST(coalesce(sum(hashtextextended(CAST(row.* AS text), 0)), 0) AS numeric)"
     return f"SELECT '{table}' AS name, count(*) AS rows, {checksum} AS checksum FROM \"{table}\" AS row"  # noqa: S608  a name from the catalogue

@@ -131,6 +131,16 @@ async def test_a_replica_that_shows_nothing_new_is_red(world: World, monkeypatch
     assert (await world.check()).ok
 
 
+@pytest.mark.parametrize("table", ["TABLE seats (plan json, place point, row text)", "UNLOGGED TABLE seats (id int)"])
+async def test_any_table_can_be_compared(world: World, table: str) -> None:
+    world.stack.sql(f"SET ROLE order_owner; CREATE {table}; INSERT INTO seats DEFAULT VALUES", "orders")
+    try:
+        async with database.connect(world.addresses) as databases:
+            assert (await replication.check_replica(databases)).ok
+    finally:
+        world.stack.sql("DROP TABLE seats", "orders")
+
+
 async def test_commits_that_do_not_wait_for_the_log_are_no_difference(world: World) -> None:
     write = "UPDATE partitions SET generation = generation + $1 FROM set_config('synchronous_commit', 'off', true)"
     writer = await asyncpg.connect(world.stack.dsn("order_owner", "orders"))
