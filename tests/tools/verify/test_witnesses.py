@@ -136,11 +136,13 @@ async def test_the_templates_checks_leave_open_only_the_time_that_a_restore_has_
         async with primary(world.addresses) as node:
             at = await node["notification"].fetchval(f"SELECT {arrived}")
             with simulator(world.stack, "mailsink", "mailbox.sqlite3") as mailbox:
-                assert mailbox.execute(backdate, (at.isoformat(), sent_as)).rowcount == 1
+                assert mailbox.execute(backdate, (at.isoformat(), sent_as)).rowcount == 2
             return await template[check](node, world.addresses, None)
 
     before_restart = "pg_postmaster_start_time() - interval '1 hour'"
-    with mail_copied(world.stack, sent_as, "somebody@mail.example"), ExitStack() as restored:
+    with ExitStack() as restored:
+        for _ in range(2):  # the original may be so recent that it falls into the discarded time
+            restored.enter_context(mail_copied(world.stack, sent_as, "somebody@mail.example"))
         assert await found(before_restart)
         restored.callback(world.stack.sql, "ALTER DATABASE notifications RESET quicksand.lost_time", "notifications")
         for _ in range(2):
