@@ -15,6 +15,7 @@ from quicksand.system.errors import ResponseError
 from quicksand.system.logs import described
 from quicksand.system.world import World
 
+__tracebackhide__ = True  # pytest shows the test's own line, and the error
 MAX_BODY = 120  # the most characters of a request's body that the journal shows
 
 

@@ -25,6 +25,8 @@ from quicksand.system.journal import condensed
 from quicksand.system.requests import Request
 from quicksand.system.world import World
 
+__tracebackhide__ = True  # pytest shows the test's own line, and the error
+
 
 class System:
     """All services of the project in one process. Tests get it from the fixture `system`, and actions as an argument.

@@ -260,3 +260,5 @@ def test_an_event_of_a_row_has_its_aliased_fields():
     model = define(Event, {"door": int}, door=0, model_config={"alias_generator": to_pascal})
     row = SimpleNamespace(subject=SUBJECT, door=1)
     assert [model.of(row, **given).door for given in ({}, {"door": 2}, {"Door": 3})] == [1, 2, 3]
+    with pytest.raises(AttributeError, match=f"pass `door=` to {model.__name__}.of"):
+        model.of(SimpleNamespace(subject=row.subject))

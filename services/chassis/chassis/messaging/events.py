@@ -54,11 +54,17 @@ class Event(BaseModel):
 
     @classmethod
     def of(cls, aggregate: Aggregate, **others: object) -> Self:
-        """Create the event for a row. Each field that is not in `others` is copied from the row's attribute."""
+        """Create the event for a row. Each field that is not in `others` is copied from the row's attribute.
+
+        Raises `AttributeError` if the row lacks one. A field's default is not used, because it would hide a wrong name.
+        """
         fields: dict[str, Any] = dict(others)
         for name, info in cls.model_fields.items():
             if name not in others and not (info.validation_alias and others.keys() & read_keys(name, info)):
-                fields[name] = getattr(aggregate, name)
+                try:
+                    fields[name] = getattr(aggregate, name)
+                except AttributeError as error:
+                    raise AttributeError(f"{error}: pass `{name}=` to {cls.__name__}.of") from error
         return cls.model_validate(fields, by_name=True)
 
 
