@@ -27,17 +27,17 @@ def made(project: Path, *, empty: bool = False) -> Path:
     return project
 
 
-def quicksand(project: Path, *words: str, status: int = 0) -> str:
-    """What the project's own command prints, on the native runtime. Fails if its exit status is another one."""
-    variables = {"RUNTIME": "native", "STACK": project.name, "PYTHONDONTWRITEBYTECODE": ""}
+def quicksand(project: Path, *words: str, status: int = 0, runtime: str = "native") -> str:
+    """What the project's own command prints. Fails if its exit status is another one."""
+    variables = {"RUNTIME": runtime, "STACK": project.name, "PYTHONDONTWRITEBYTECODE": ""}
     return run(project, ".venv/bin/quicksand", *words, status=status, variables=variables)
 
 
 @contextmanager
-def running(project: Path) -> Iterator[None]:
+def running(project: Path, runtime: str = "native") -> Iterator[None]:
     """Inside, its stack runs."""
     try:
-        quicksand(project, "up", "--base-port", str(free_base()))
+        quicksand(project, "up", "--base-port", str(free_base()), runtime=runtime)
         yield
     finally:
-        quicksand(project, "down", "--volumes")
+        quicksand(project, "down", "--volumes", runtime=runtime)
