@@ -12,7 +12,7 @@ TABLES = """
     SELECT string_agg(quote_ident(relname), ', ') FROM pg_class
     WHERE relnamespace = CAST('public' AS regnamespace) AND relkind IN ('r', 'p') AND NOT relispartition
       AND relname NOT IN ('alembic_version', 'applied_migrations', 'chassis_migrations', 'heartbeat', 'members',
-                          'partitions', 'products', 'stock')
+                          'partitions', 'products', 'stock', 'chassis_subscriptions')
 """
 
 

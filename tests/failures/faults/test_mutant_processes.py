@@ -52,6 +52,7 @@ async def test_an_unbound_queue_is_named_with_every_event_that_did_not_reach_it(
     assert len(verdict.findings[5]["an expected email was never requested"]) == len(lost)
     ids = [UUID(name.split()[1]) for name in lost]  # the topology job has them republished
     await eventually(lambda: system.books.value("notifications", RECEIVED, ids), lambda count: count == len(ids))
+    await system.verified()
 
 
 async def test_a_purged_queue_is_named_with_every_event_that_was_in_it(system: System) -> None:
