@@ -54,6 +54,22 @@ Performance:
         | Quicksand | 202 (174–209) | 386 (385–425) |
         | minimal saga | 199 (188–232) | 719 (631–800) |
         | baseline | 68 (64–71) | 187 (167–191) |
+  Batching:
+    - command: quicksand bench --rates 20 100 --disk-delay 10
+      hardware: two cores of an AMD EPYC
+      commit: "068aac1"
+      results: |
+        The signals that were tried for the delay of commands, in two alternating rounds of 5 s on one stack.
+        Each cell has both rounds' median in milliseconds.
+
+        | signal | POST at 20 orders/s, with the disk's delay | POST to email at 100 orders/s, without it |
+        |---|---:|---:|
+        | the batch's wall time | 36, 48 | 105, 101 |
+        | **the process' CPU time** | 22, 21 | 104, 115 |
+        | its wait in the run queue | 22, 20 | 93, 113 |
+        | the host's CPU pressure | 21, 24 | 136, 132 |
+        | the event loop's lag | 19, 20 | 137, 182 |
+        | none | 19, 21 | 126, 230 |
   CPU time per order:
     - command: quicksand bench --rounds 3 --orders 3600
       hardware: two cores of a 2.45 GHz AMD EPYC
