@@ -13,7 +13,7 @@ from web_pages.chromium import Page
 
 DESK = (1440, 900)
 MB = 1e6
-MOST_SERVER_MB = 100
+MOST_SERVER_MB = 125  # its imports alone take 90 MB on Python 3.15, and under drills it levels off at 107
 DRILL_SECONDS = 420.0  # on a busy machine an alert takes minutes, and so does the wait for orders as fast as usual
 SENTENCE = "(document.getElementById('now')?.innerText ?? '')"
 # A sentence may be there for a moment only.
