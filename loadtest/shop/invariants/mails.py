@@ -50,6 +50,7 @@ CLAIMS: dict[str, Collection[str]] = {  # each phrase, and the email kinds or re
     "not charged": {"expired", "provider_unavailable", "payment_declined", "payment_rejected"},
     "on its way back": {"customer_request", "staff_request", "payment_refunded", "part_refunded"},
     "We have refunded": {"payment_refunded", "part_refunded"},
+    "refunded a part": {"part_refunded"},
     "still owe": {"refund_owed"},
     "We have paid": {"refund_settled"},
 }
