@@ -98,6 +98,6 @@ def test_page_has_the_coupling_of_the_services() -> None:
         consumed = sum(map(len, contract.consumes.values()))
         assert f"| {contract.service} | {len(contract.publishes)} | {consumed} |" in PAGE
     assert f"{len(heard)} pairs of an event and a receiver" in PAGE
-    assert {(type_.startswith("payment.refund"), listener) for type_, listener in without} == {(True, "notification")}
+    assert {("refund" in type_, listener) for type_, listener in without} == {(True, "notification")}
     assert f"only the {len(without)} about refunds" in PAGE
     assert f"{len({state for state, _ in TRANSITIONS})} entries" in PAGE

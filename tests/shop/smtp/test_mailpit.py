@@ -122,6 +122,7 @@ async def verified(session, mailpit, *orders):
         await anext(mailbox.replies(session, mailpit.url))
     facts = SimpleNamespace(
         has_address=lambda *arguments: Facts.has_address(facts, *arguments),
+        partial_refunds=[],
         whole=SimpleNamespace(mail_log=None, keys_since=None),
         orders={order.id: order for order in orders},
         notifications={row.id: row for row in map(notification, orders)},
