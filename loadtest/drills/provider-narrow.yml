@@ -11,6 +11,6 @@ symptom:
 alerts: [BulkheadSaturated, SagasInTimeBurning (lab)]
 recovery: 60
 holds: >-
-  Charges without a free slot wait in the database, and start as soon as others end. The provider never gets more
-  concurrent calls than the limit.
+  Charges without a free slot wait in the database, and start as soon as others end. Those that wait beyond their
+  deadline are given up, and their orders cancelled. The provider never gets more concurrent calls than the limit.
 without: A slow provider would get more and more concurrent calls, and the service would hang with it.

@@ -59,7 +59,7 @@ class Sentences:
             elif other == "redis":
                 yield Sentence(f"{name.title()} cannot reach Redis.", _progress(seen))
             else:
-                yield Sentence(f"{name.title()} cannot reach Postgres.", _progress(seen))
+                yield Sentence(f"{name.title()} cannot reach Postgres.")  # the latest latency is from before the cut
 
     def outages(self, seen: Seen) -> Iterator[Sentence]:
         """Yield a headline for each outage of the broker, a whole service or a simulator, the most important first."""

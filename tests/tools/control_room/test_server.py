@@ -90,6 +90,7 @@ def queued(orders: int) -> Flow:
             well(fault=Fault("Cut", [("order", "broker")]), flow=Flow(pending=9)),
             "Order cannot reach RabbitMQ. 9 orders wait in Postgres.",
         ),
+        (well(fault=Fault("Cut", [("order", "postgres")])), "Order cannot reach Postgres."),
         (well(fault=Fault("Somebody has locked a table")), "Somebody has locked a table."),
         (
             well(services={**well().services, "order": [Instance("order", "silent"), Instance("order-2", "ready")]}),

@@ -8,6 +8,6 @@ symptom:
 alerts: [CircuitBreakerOpen, EffectsStalled]
 recovery: 30
 holds: >-
-  A charge is a row in the payment service's database. It is retried until it succeeds. At its deadline it is
+  A charge is a row in the payment service's database. It is retried until its deadline. Then it is
   voided, and the payment is declined. The open breaker lets only a few probes through, so other calls fail fast.
 without: Every call would wait for its timeout, and all retries would hit the provider at once when it recovers.
