@@ -55,21 +55,27 @@ Performance:
         | minimal saga | 199 (188–232) | 719 (631–800) |
         | baseline | 68 (64–71) | 187 (167–191) |
   Batching:
-    - command: quicksand bench --rates 20 100 --disk-delay 10
+    - command: quicksand bench --rates 5 10 20 50 100 --disk-delay 10
       hardware: two cores of an AMD EPYC
-      commit: "068aac1"
+      commit: "7b827ec"
       results: |
-        The signals that were tried for the delay of commands, in two alternating rounds of 5 s on one stack.
-        Each cell has both rounds' median in milliseconds.
+        Commands are paced by CPU time. The ratios are to `525c71d`, which paces by wall time. A driver ran the benchmark's open-loop load
+        on both stacks in turn, in four rounds of 5 s. Median milliseconds, and the median ratio with its range:
 
-        | signal | POST at 20 orders/s, with the disk's delay | POST to email at 100 orders/s, without it |
-        |---|---:|---:|
-        | the batch's wall time | 36, 48 | 105, 101 |
-        | **the process' CPU time** | 22, 21 | 104, 115 |
-        | its wait in the run queue | 22, 20 | 93, 113 |
-        | the host's CPU pressure | 21, 24 | 136, 132 |
-        | the event loop's lag | 19, 20 | 137, 182 |
-        | none | 19, 21 | 126, 230 |
+        | orders/s | disk's delay | POST | ratio | POST to email | ratio |
+        |---:|---:|---:|---:|---:|---:|
+        | 5 | 0 | 8 | 0.96 (0.72–1.26) | 39 | 0.99 (0.70–1.34) |
+        | 20 | 0 | 8 | 0.92 (0.55–1.21) | 46 | 0.96 (0.59–1.21) |
+        | 50 | 0 | 25 | 0.99 (0.65–1.19) | 75 | 1.01 (0.75–1.16) |
+        | 100 | 0 | 42 | 1.03 (0.79–1.24) | 117 | 1.03 (0.63–1.20) |
+        | 5 | 10 | 18 | 0.95 (0.93–1.00) | 89 | 0.95 (0.94–1.04) |
+        | 10 | 10 | 18 | 0.93 (0.72–1.07) | 88 | 0.94 (0.79–1.04) |
+        | 20 | 10 | 20 | 0.49 (0.39–0.67) | 101 | 0.76 (0.62–1.01) |
+        | 50 | 10 | 33 | 0.51 (0.48–0.75) | 128 | 0.73 (0.67–0.92) |
+        | 100 | 10 | 54 | 0.72 (0.69–0.99) | 184 | 0.81 (0.74–1.07) |
+
+        The ratio of the maximum throughput is 1.01 (0.82–1.10). Other signals were no better: the wait in the run queue did as well but
+        exists only on Linux, and the host's CPU pressure and the event loop's lag made a saga slower at 100 orders/s.
   CPU time per order:
     - command: quicksand bench --rounds 3 --orders 3600
       hardware: two cores of a 2.45 GHz AMD EPYC
@@ -86,6 +92,34 @@ Performance:
         | RabbitMQ | 0.2 | 1.1 | 1.1 |
         | provider, mail server, edge, generator, the rest | 1.1 | 2.0 | 1.8 |
         | all | 5.5 | 17.0 | 13.0 |
+  Postgres at low load:
+    - command: quicksand bench --rates 20
+      hardware: two cores of an AMD EPYC
+      commit: "7b827ec"
+      results: |
+        CPU milliseconds per order at 20 orders/s, from the scheduler's statistics over one minute of the benchmark's load:
+
+        | process | ms |
+        |---|---:|
+        | the connections of order, payment and notification | 2.7, 2.0, 1.3 |
+        | WAL sender, and the standby's receiver and replay | 0.6, 0.9, 0.4 |
+        | Patroni, on both nodes | 0.5 |
+        | autovacuum, and the rest | 0.2 |
+
+        By `perf`, the connections spend 34 % on executing statements, 18 % on preparing their execution, 15 % on their sockets,
+        12 % on commits, and 8 % on finding or making plans. By the statement log, the time of statements without commits is:
+
+        | statements | share |
+        |---|---:|
+        | the combined writes of rows, events and effects | 47 % |
+        | the inbox, and idempotency keys | 17 % |
+        | polls and samples, with their planning | 13 % |
+        | locks and reads | 10 % |
+        | finishing effects, and flagging published events | 9 % |
+        | BEGIN, and the rest | 4 % |
+
+        The profile and the log are of `7547881`, on a busy host. No part is worth removing: without the outbox's partitions for future days,
+        Postgres needs about 5 % less, and with `wal_sync_method = open_datasync` about 2 % less.
   One handler:
     - command: quicksand bench handlers
       hardware: two cores of a 2.45 GHz AMD EPYC
