@@ -27,7 +27,7 @@ QS_BROKER_CERTIFICATE_FILE=/certificates/client.pem
 QS_REDIS_CA_FILE=/certificates/ca.pem
 QS_REDIS_TIMEOUT_SECONDS=1
 """
-RISKS = "provider-simulator,mail-simulator,unlimited-reservations,no-receiver,no-heartbeat"
+RISKS = ("provider-simulator", "mail-simulator", "unlimited-reservations", "no-receiver", "no-heartbeat")
 SETUP, CHECK, REST = printed("external-servers.md#setup-with-compose", "sh").partition("quicksand check")
 UP, VERIFY, DOCTOR = REST.splitlines()[1:]
 
@@ -61,7 +61,7 @@ def external(tmp_path_factory):
         shutil.copy(authority.file, host.checkout / "ca.pem")
         host.shell("quicksand secrets ~/quicksand-secrets --production")
         host.append(".env", "PROVIDER_WEBHOOK_SECRET_FILE=~/quicksand-secrets/provider/webhook_secret")
-        host.append(".env", f"ACCEPT_RISKS={RISKS}")
+        host.accept(*RISKS)
         host.shell(SETUP)
         shutil.copy(authority.issue().both, host.home / "shop/certificates/client.pem")
         host.append(host.home / "shop/servers.env", MORE_SETTINGS)

@@ -15,7 +15,7 @@ from outside.checkout import copied
 from quicksand.base import env_file
 from quicksand.base.checkout import CHECKOUT
 from quicksand.base.ports import HOST, free_base
-from quicksand.runtimes.docker import building, images, ports
+from quicksand.runtimes.docker import building, engine, images, ports
 
 NAME = os.environ.get("COMPOSE_STACK", "quicksand-production")
 # The pages' example hosts, and the containers that stand in for them.
@@ -33,6 +33,11 @@ def printed(link, language):
     for example, container in HOSTS.items():
         block = block.replace(example, container)
     return block
+
+
+def risks_of_engine():
+    """The risks that this host's Docker adds to those of the stack."""
+    return ["old-docker"] if engine.exposure_warning() else []
 
 
 @contextmanager
@@ -107,6 +112,10 @@ class Host:
         file = self.checkout / name
         self.save(new := file.with_name("edited"), f"{file.read_text()}\n{text}\n")
         new.replace(file)
+
+    def accept(self, *risks):
+        """Accept these risks and the engine's, and no others."""
+        self.append(".env", f"ACCEPT_RISKS={','.join([*risks, *risks_of_engine()])}")
 
     def override(self, document):
         """Add to docker-compose.override.yml."""

@@ -14,7 +14,7 @@ from uuid import uuid4
 import pytest
 import yaml
 
-from production.host import NAME, new_host, printed
+from production.host import NAME, new_host, printed, risks_of_engine
 from production.third_parties import CA, S3_SECRET, STRIPE, STRIPE_KEY, ThirdParties
 from quicksand.base.certificates import new_pair
 from quicksand.base.checkout import CHECKOUT
@@ -46,7 +46,7 @@ def host(tmp_path):
 def test_no_row_of_the_checklist_is_left_out():
     page = (CHECKOUT / "docs/how-to/production.md").read_text()
     assert tuple(re.findall(r"(?m)^\|.*\]\((.*?)\)", page)) == LINKS
-    assert re.findall(r"(?m)^\| `(.*?)`", page) == [risk.name for risk in RISKS]
+    assert set(re.findall(r"(?m)^\| `(.*?)`", page)) == {"old-docker", *(risk.name for risk in RISKS)}
 
 
 @pytest.mark.timeout(1800)
@@ -64,8 +64,9 @@ def test_the_checklist_as_printed(host):
 
 def accept_what_is_listed(host, up):
     said = host.shell(up, status=1)
-    assert risks(said) == risks(host.shell("docker compose up --wait", status=1))
-    assert risks(said) == {risk.name for risk in RISKS} - {"plain-text"}
+    of_stack = {risk.name for risk in RISKS} - {"plain-text"}
+    assert risks(said) == {*of_stack, *risks_of_engine()}
+    assert risks(host.shell("docker compose up --wait", status=1)) == of_stack
     assert not containers.with_jobs(NAME)
     host.append(".env", re.search(r"set (QS_MAX_UNPAID_UNITS=\d+)", said)[1])
     host.append(".env", re.search("ACCEPT_RISKS=.*", host.shell(up, status=1))[0])
@@ -127,12 +128,13 @@ def add_login_payments_and_backups(host, others):
     }.items():
         host.save(host.home / "stripe-secrets" / name, secret, 0o600)
     host.append(".env", f"QS_STRIPE_API_BASE={STRIPE}\nSTRIPE_LEDGER_URL={STRIPE}")
-    host.append(".env", "ACCEPT_RISKS=local-backups")
+    host.accept("local-backups")
     host.steps(printed(PAYMENTS, "sh"))
     options = printed(BACKUPS, "ini").replace("...", S3_SECRET)
     wait(lambda: others.create_bucket(re.search("bucket=(.*)", options)[1]))
     host.save(host.secrets / "backup.conf", f"{options}repo1-s3-uri-style=path\nrepo1-storage-ca-file={CA}\n")
-    host.append(".env", f"BACKUP_CONF={host.secrets}/backup.conf\nACCEPT_RISKS=")
+    host.append(".env", f"BACKUP_CONF={host.secrets}/backup.conf")
+    host.accept()
 
     said = host.steps(printed(LAST, "sh"))
     assert not re.search(r"warning: .*(\.env|COMPOSE_FILE)", said["quicksand up"])
