@@ -86,7 +86,7 @@ async def test_a_forgotten_migration_is_named_until_it_is_written(lodge):
     await lodge.is_rejected("the table guests, the column rooms.view, the table stays, .* new-migration lodge")
     lodge.migration("0002_view", "ALTER TABLE rooms ADD view text")
     lodge.migration("0003_guests", "CREATE TABLE guests (id int)", after="0002")
-    lodge.migration("0004_stays", "CREATE TABLE stays (room int)", after="0003")
+    lodge.migration("0004_stays", "CREATE TABLE stays (room int REFERENCES rooms)", after="0003")
     await lodge.deploys()
 
 
@@ -107,6 +107,66 @@ async def test_a_table_that_would_accept_duplicates_or_round_values_is_rejected(
     assert await asyncio.to_thread(upgrade, "lodge", Database(lodge.settings)) is None
     await lodge.is_rejected(f"lacks {lack}, .* new-migration lodge")
     lodge.migration("0003_repair", f"ALTER TABLE beds {repair}", after="0002")
+    await lodge.deploys()
+
+
+@pytest.mark.parametrize(
+    ("declared", "lack", "repair"),
+    [
+        (sa.ForeignKey("rooms.id"), r"a foreign key on line\(x\)", "FOREIGN KEY (x) REFERENCES rooms"),
+        (sa.CheckConstraint("x <> id"), r"CHECK \(x <> id\) on line", "CHECK ((x != id))"),
+        (sa.CheckConstraint("x <= 50", name="low"), r"CHECK \(x <= 50\) on line", "CHECK (x <= 50)"),
+        (sa.CheckConstraint(sa.text("x % 2 = 0")), r"CHECK \(x % 2 = 0\) on line", "CHECK (x % 2 = 0)"),
+    ],
+)
+async def test_a_forgotten_foreign_key_or_check_is_rejected_until_new_rows_must_pass_it(lodge, declared, lack, repair):
+    columns = "id int REFERENCES rooms, x int CONSTRAINT low CHECK (x <= 100)"
+    lodge.migration("0002_line", f"CREATE TABLE line ({columns})")  # the name of a built-in type, too
+    lodge.model("rooms")
+    sa.Table("line", lodge.registry.metadata, sa.Column("x", sa.Integer, declared))
+    assert await asyncio.to_thread(upgrade, "lodge", Database(lodge.settings)) is None
+    await lodge.is_rejected(f"lacks {lack}, .* new-migration lodge")
+    lodge.migration("0003_repair", f"ALTER TABLE line ADD {repair} NOT VALID", after="0002")
+    await lodge.deploys()
+
+
+async def test_a_check_that_postgres_cannot_read_is_named(lodge):
+    sa.Table("rooms", lodge.registry.metadata, sa.CheckConstraint("is_polite(name)"), sa.CheckConstraint("id <> 'x'"))
+    await lodge.is_rejected(r"lacks CHECK \(id <> 'x'\) on rooms, CHECK \(is_polite\(name\)\) on rooms")
+
+
+async def test_constraints_that_are_stricter_renamed_or_not_the_services_are_no_drift(lodge):
+    statements = [
+        "CREATE TABLE beds (id int, room int REFERENCES rooms, free int, kind varchar(9), CHECK (id > 5 AND id < 9))",
+        "ALTER TABLE beds ADD CHECK (kind IN ('a:b', '5%')), ADD CHECK (kind <> CAST(current_date AS text))",
+        "ALTER TABLE rooms RENAME TO suites",
+        "CREATE VIEW rooms AS TABLE suites",
+        "CREATE SCHEMA annex CREATE TABLE guests (id int, room int)",
+    ]
+    lodge.migration("0002_beds", f"DO $$ BEGIN {'; '.join(statements)}; END $$")
+    column, check, key, models = sa.Column, sa.CheckConstraint, sa.ForeignKey, lodge.registry.metadata
+    sa.Table("rooms", models, column("id", sa.Integer, check("id > 0")))
+    sa.Table("suites", models, column("id", sa.Integer))
+    sa.Table(
+        "guests", models, column("id", sa.Integer, check("id > 0")), column("room", key("suites.id")), schema="annex"
+    )
+    sa.Table(
+        "beds",
+        models,
+        column("id", sa.Integer, check("0 < id"), check("id < 9"), key("annex.guests.id")),
+        column("room", key("suites.id")),
+        column("free", key("rooms.id")),
+        column("kind", sa.Text, check("kind in ('a:b', '5%')"), check("kind <> current_date::text")),
+    )
+    await lodge.deploys()
+    newer = lodge.migration(
+        "0003_any_room",
+        "ALTER TABLE beds DROP CONSTRAINT beds_room_fkey, DROP CONSTRAINT beds_id_check",
+        after="0002",
+        compatible_from="0002",
+    )
+    await asyncio.to_thread(upgrade, "lodge", Database(lodge.settings))
+    newer.unlink()
     await lodge.deploys()
 
 

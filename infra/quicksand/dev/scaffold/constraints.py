@@ -8,6 +8,7 @@ import sqlalchemy as sa
 from alembic.operations import ops
 
 from chassis.data import StateMachine
+from chassis.schema import checks
 from quicksand.dev.scaffold import enums
 from quicksand.dev.scaffold.column_types import stored_as
 
@@ -96,14 +97,7 @@ class _Table:
 
     def new_checks(self) -> Iterator[tuple[str, list[str]]]:
         """Yield a statement and its notes for each CHECK constraint that the model has and the database lacks."""
-        declared = {each for owner in (self._model, *self._model.columns) for each in owner.constraints}
-        # Checks that an enum type created are compared in `new_members` instead.
-        checks = [each for each in declared if isinstance(each, sa.CheckConstraint) and not each._type_bound]  # noqa: SLF001  as Alembic does
-        options = {"literal_binds": True, "include_table": False}
-        conditions = {
-            check: str(check.sqltext.compile(dialect=self._connection.dialect, compile_kwargs=options))
-            for check in sorted(checks, key=lambda each: str(each.sqltext))
-        }
+        conditions = checks.conditions(self._connection, self._model)  # `new_members` compares an enum type's
         normalized = {check: self._normalized(condition) for check, condition in conditions.items()}
         undeclared = {name for name, each in self._stored.items() if each not in normalized.values()}
         for check, condition in conditions.items():

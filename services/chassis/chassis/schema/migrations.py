@@ -24,7 +24,7 @@ from alembic.operations import Operations
 from alembic.script import Script
 from alembic.script.revision import RevisionMap
 from alembic.util import load_python_file
-from sqlalchemy import TextClause, text
+from sqlalchemy import Table, TextClause, text
 from sqlalchemy.exc import DBAPIError, ProgrammingError
 from tenacity import Retrying, retry_if_exception_type, stop_after_delay, wait_fixed
 
@@ -35,7 +35,7 @@ from chassis.data.connect import AccessDeniedError, NoNodeError
 from chassis.data.database import transient
 from chassis.data.settings import DatabaseSettings, MigrationSettings
 from chassis.runtime import NotYetError
-from chassis.schema import branches, chassis_migrations, contracts, drift, first_format, sidecar, subscriptions
+from chassis.schema import branches, chassis_migrations, checks, contracts, drift, first_format, sidecar, subscriptions
 from chassis.schema.namespace import is_sidecar, of_service, schema_of
 
 LOCK_NOT_AVAILABLE = "55P03"
@@ -278,7 +278,7 @@ def _migrate_checked(connection: Any, service: str, code: Snapshot | None, *, wh
         applied, catalog = (
             dict(connection.execute(each).all()) for each in (of_service(APPLIED, service), drift.CATALOG)
         )
-        return find_drift(service, applied, catalog)
+        return find_drift(service, applied, catalog, checks.missing(connection, drift.checked_tables(service, catalog)))
 
     if code:
         contracts.announce(connection, service, code)
@@ -387,9 +387,9 @@ def check_branch(service: str, applied: Collection[str], files: branches.Files) 
         raise NotMigratedError(problem)
 
 
-def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog) -> str | None:
-    """Return an error message if the imported models need what the database lacks."""
-    if not (problem := drift.find(service, catalog)):
+def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog, more: drift.Missing = ()) -> str | None:
+    """Return an error message if the imported models need what the database lacks. `more` adds other findings."""
+    if not (problem := drift.find(service, catalog, more)):
         return None
     code = {each.revision: each for each in scripts_of(service)}
     if all(each in code for each in applied):
@@ -400,7 +400,7 @@ def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog) -
         own_sql = as_sql(code.values())
     except Exception:  # noqa: BLE001  a migration cannot be rendered without a database
         return None
-    return drift.find(service, catalog, own_sql)
+    return drift.find(service, catalog, more, own_sql)
 
 
 def _reject_truncated(service: str, connection: Any) -> None:
@@ -463,6 +463,7 @@ async def check_migrated(database: Database, service: str) -> None:
             of_chassis = dict(await _applied(database, service, chassis_migrations.APPLIED))
             files = dict(await _applied(database, service, branches.FILES))
             catalog = dict(await _applied(database, service, drift.CATALOG))
+            unchecked = await _missing_checks(database, drift.checked_tables(service, catalog))
     except (NoNodeError, AccessDeniedError) as error:
         raise NoDatabaseError(error, "database_password") from None
     except TimeoutError:
@@ -473,7 +474,7 @@ async def check_migrated(database: Database, service: str) -> None:
         state = f"is at migration {applied[-1][0]}" if applied else "is not migrated"
         advice = f"run python -m chassis migrate {service}"
         raise MigrationPendingError(f"the database of '{service}' {state}, this service needs {wanted}: {advice}")
-    if problem := find_drift(service, dict(applied), catalog):
+    if problem := find_drift(service, dict(applied), catalog, unchecked):
         raise NotMigratedError(problem)
 
 
@@ -489,6 +490,17 @@ def waits_for(service: str, applied: list[tuple[str, str]], of_chassis: chassis_
     _require_compatible(service, scripts, applied)
     pending = chassis_migrations.pending(of_chassis)
     return f"chassis/{pending[-1].name}" if pending else None
+
+
+async def _missing_checks(database: Database, tables: list[Table]) -> drift.Missing:
+    """Compare the checks of these tables. While a migration locks one of them, that is retried."""
+    missing: drift.Missing = ()
+    if tables:
+        async for attempt in database.retrying(idempotent=True):
+            with attempt:
+                async with database.engines["primary"].connect() as connection:
+                    missing = await connection.run_sync(checks.missing, tables)
+    return missing
 
 
 async def _applied(database: Database, service: str, statement: TextClause) -> list[tuple[str, Any]]:
