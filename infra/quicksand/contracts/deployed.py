@@ -19,7 +19,7 @@ from quicksand.base.services import HOSTED, SERVICES
 from quicksand.contracts import committed, messages
 from quicksand.stack import Report, Stack, StackError
 from quicksand.stack.rollout import Rollout
-from quicksand.topology import leftovers, sink
+from quicksand.topology import leftovers, losses, sink
 from quicksand.topology.files import Row
 from quicksand.topology.management import Management, ManagementError
 
@@ -136,6 +136,7 @@ def _bindings(stack: Stack, subscriptions: Collection[tuple[str, str]]) -> list[
 def _unbind(stack: Stack, rows: list[Row], report: Report) -> None:
     with suppress(StackError, ManagementError):
         broker = _broker(stack)
+        losses.forget(rows, broker)
         sink.replace(broker, rows)
         for row in rows:
             broker.delete("bindings", row["vhost"], "e", row["source"], "q", row["destination"], row["properties_key"])

@@ -52,6 +52,7 @@ def run(
         if change:
             losses.announce(definitions, management)
             lines = import_definitions(definitions, management)
+            losses.record(definitions, management)
         lines += differences(definitions, management)
         gone = leftovers.removed_services(definitions, management.get("definitions"))
         if brokers > 1:

@@ -19,6 +19,7 @@ from quicksand.stack.alarms import REFUSAL, alarm
 from quicksand.topology.drift import contains, differences
 from quicksand.topology.files import read_definitions
 from quicksand.topology.leftovers import removed_services
+from quicksand.topology.losses import unrecorded
 from quicksand.topology.management import Management, ManagementError
 from quicksand.topology.partitions import with_live_partitions
 
@@ -157,8 +158,8 @@ def has_topology(layout: Layout, plan: Plan) -> bool:
     """Whether the broker responds, and the topology job would neither change nor report anything."""
     broker = _management(layout, plan)
     try:
-        wanted = with_live_partitions(read_definitions(), broker)
-        return not (differences(wanted, broker) or removed_services(wanted, broker.get("definitions")))
+        wanted, live = with_live_partitions(read_definitions(), broker), broker.get("definitions")
+        return not (differences(wanted, broker) or removed_services(wanted, live) or unrecorded(wanted, live))
     except ManagementError:  # the job reports it
         return False
 
