@@ -22,6 +22,7 @@ from quicksand.runtimes.compose.stack import ComposeStack
 from quicksand.runtimes.docker import preflight
 from quicksand.runtimes.docker.container_stack import ARCHIVE
 from quicksand.stack import Client, Report, Stack, StackError
+from quicksand.topology.files import is_marker
 lazy from quicksand.runtimes.native import NativeStack, patroni  # needs Linux
 
 NODES = ComposeStack.postgres
@@ -131,7 +132,8 @@ def _purge_queues(stack: Stack) -> None:
     stack.close()
     for vhost in (service.vhost for service in SERVICES.values()):
         rows = stack.control("rabbitmq", "list_queues", "--vhost", vhost, "--formatter", "json", "name", "messages")
-        for queue in (row["name"] for row in json.loads(rows) if row["messages"] != 0):
+        queues = [row["name"] for row in json.loads(rows) if row["messages"] != 0]
+        for queue in sorted(queues, key=is_marker, reverse=True):  # the marker first, so that a kill loses no event
             stack.control("rabbitmq", "purge_queue", "--vhost", vhost, queue)
 
 
