@@ -10,7 +10,6 @@ from datetime import datetime
 from quicksand import runtimes
 from quicksand.base.parser import Parser
 from quicksand.base.ports import free_base
-from quicksand.base.project import PROJECT
 from quicksand.base.services import HOSTED
 from quicksand.ops.backup import carried, restore
 from quicksand.ops.backup.catalog import Survey, survey
@@ -126,7 +125,7 @@ def _restore(arguments: argparse.Namespace) -> None:
         with lock.held(stack, "a restore"):
             restore.in_place(stack, target, _print_line, migrate=arguments.migrate)
         _print_line(f"'{stack.name}' is as it was {when}, after {time.monotonic() - began:.0f} s")
-        advice = "see quicksand reconcile" if PROJECT.module("reconcile") else "compare their records with yours"
+        advice = "compare their records with yours, with quicksand reconcile if the project has that command"
         _print_line(f"third parties know what happened since: {advice}")
         return
     name, began = arguments.into or f"{stack.name}-restored", time.monotonic()
