@@ -170,6 +170,14 @@ async def test_constraints_that_are_stricter_renamed_or_not_the_services_are_no_
     await lodge.deploys()
 
 
+async def test_no_service_starts_or_migrates_during_an_unfinished_restore(lodge):
+    mark = "ALTER DATABASE test_lodge SET quicksand.unfinished_restore = 'run this'"
+    await lodge.database.fetch(sa.text(mark))
+    await lodge.database.close()
+    lodge.database = Database(lodge.settings)
+    await lodge.is_rejected("a restore is unfinished, so 'lodge' must not start: run this$")
+
+
 async def test_a_stricter_key_a_view_and_a_newer_schema_are_no_drift(lodge):
     lodge.migration("0002_key", "CREATE UNIQUE INDEX one_name ON rooms (lower(name))")
     lodge.migration("0003_view", "CREATE VIEW names AS SELECT name FROM rooms", after="0002")

@@ -12,6 +12,7 @@ import pytest
 from chassis.personal import ERASED
 from oncall.typed import run
 from outside.waiting import eventually
+from quicksand.base.services import HOSTED
 from quicksand.clients.prometheus import Prometheus
 from quicksand.ops.backup.catalog import survey
 from quicksand.runtimes.native import NativeStack, StackError, postgres
@@ -180,17 +181,22 @@ async def test_a_service_that_is_started_without_the_lock_keeps_its_orders(scene
     assert await scene.orders() == accepted > orders
 
 
-async def test_a_killed_restore_is_completed_as_it_has_advised(scene: Scene) -> None:
+@pytest.mark.parametrize("step", ["stopping postgres", "starting postgres", "emptying"])
+async def test_after_a_killed_restore_no_service_starts_until_the_advised_command_has_run(
+    scene: Scene, step: str
+) -> None:
     moment, orders = await mistake(scene)
     cluster = survey(scene.stack).running
     with restoring(scene.stack, moment) as job:
-        job.reach("replacing the databases; if this command is killed")
-        job.reach("starting postgres")
+        job.reach(step)
         job.send(signal.SIGKILL)
 
-    await asyncio.gather(*(asyncio.to_thread(scene.stack.start, node) for node in postgres.NODES))
+    refusal = (await scene.typed("quicksand up", 1)).said
+    assert not any(map(scene.stack.is_ready, HOSTED))
     assert survey(scene.stack).running == cluster, "no node has made an empty one"
-    await scene.typed(f"quicksand restore --to '{moment}' --in-place --confirm {scene.stack.name}")
+    advised = re.search(r"restore is unfinished.* (quicksand restore .*--in-place)", refusal)
+    assert advised, refusal
+    await scene.typed(f"{advised[1]} --confirm {scene.stack.name}")
 
     assert await scene.orders() == orders
     await order(scene)

@@ -2,6 +2,7 @@
 
 import json
 import signal
+from contextlib import suppress
 from itertools import count
 
 import pytest
@@ -30,13 +31,14 @@ SCRIPTS = {
 class Shop:
     """Calls `trouble` at the step with this number, before that step has any effect."""
 
-    runtime = "native"
+    name, runtime = "shop", "native"
     postgres_nodes = ("postgres-1", "postgres-2")
 
     def __init__(self, at, trouble):
         self.steps, self._at, self._trouble = 0, at, trouble
         self.instances = [Component("order", "stopped", 0, 100.0, ()), Component("redis", "ready", 7, 50.0, ())]
         self.open, self.emptied, self.stopped, self.marked = True, False, set(), set()
+        self.advice = ""  # the mark of an unfinished restore
 
     def step(self):
         self.steps += 1
@@ -75,9 +77,11 @@ class Shop:
         self.step()
         self.stopped.discard(node)
 
-    def sql(self, *_):
+    def sql(self, statement, _):
         self.step()
-        return ""
+        if statement.startswith("ALTER ROLE"):
+            self.advice = "".join(statement.split("$advice$")[1:2])
+        return self.advice if statement == restore.UNFINISHED else ""
 
     def migrate(self, service):
         self.step()
@@ -118,7 +122,7 @@ def test_after_a_signal_the_services_are_up_and_the_message_is_true(number):
 
     ends = set()
     for shop, message in outcomes(ends_the_subprocess_too):
-        assert (shop.open, shop.stopped) == (True, set())
+        assert (shop.open, shop.stopped, shop.advice) == (True, set(), "")
         if message:
             assert message.startswith(f"interrupted; {restore.UNCHANGED}")
             assert (shop.marked, shop.emptied) == (set(), False)
@@ -133,9 +137,29 @@ def test_after_a_failure_the_services_are_up_or_the_message_says_what_to_do():
         raise StackError("broken")
 
     for shop, message in outcomes(fails):
-        assert shop.open or message.endswith((restore.RESUME, "quicksand up"))
+        assert shop.open or message.endswith(("--to latest --migrate --in-place", "quicksand up"))
         assert not (shop.marked and restore.UNCHANGED in message)
         assert shop.open or "are up" not in message
+
+
+def test_a_kill_leaves_the_mark_from_the_first_change_until_the_queues_are_empty():
+    def kill():
+        raise SystemExit
+
+    for at in count(1):
+        shop = Shop(at, kill)
+        with suppress(SystemExit):
+            restore.in_place(shop, restore.Target(None), lambda _: None)
+            return
+        assert shop.advice or shop.emptied or not shop.marked
+
+
+def test_a_repetition_that_is_cancelled_starts_no_service():
+    shop = Shop(0, None)
+    shop.advice = "run this"
+    with pytest.raises(StackError, match=r"^interrupted; .* an earlier restore is unfinished: run this$"):
+        restore.in_place(shop, restore.Target(None), lambda _: signal.raise_signal(signal.SIGINT))
+    assert (shop.open, shop.advice) == (False, "run this")
 
 
 def test_a_repetition_that_fails_leaves_no_node_marked_by_the_abandoned_restore():
@@ -180,4 +204,4 @@ def test_a_service_that_starts_during_the_replacement_is_stopped_and_reported():
     shop, message = restore_with_a_start_at("stopping postgres", STARTED["runs"])
     assert not shop.open
     assert "may be lost" in message
-    assert message.endswith(restore.RESUME)
+    assert message.endswith(f"{restore.RESUME}: quicksand restore --stack shop --to latest --in-place")

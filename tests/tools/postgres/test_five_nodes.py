@@ -110,7 +110,7 @@ class Pod:
 class StatefulSet:
     """Has as much of a `Stack` as a restore needs. A pod cannot be stopped: it restarts, and is held."""
 
-    runtime = "kubernetes"
+    name, runtime = "five", "kubernetes"
 
     def __init__(self, pods: list[Pod]) -> None:
         self.pods = {pod.place.name: pod for pod in pods}

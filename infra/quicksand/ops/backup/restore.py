@@ -88,11 +88,15 @@ RECORD_LOST_TIME = """
         END IF;
     END $$
 """
+# While a cluster has this setting, no service starts on it (`chassis.schema.migrations`), and each prints its value.
+MARK_UNFINISHED = "ALTER ROLE ALL SET quicksand.unfinished_restore = $advice${}$advice$;\n"
+MARK_FINISHED = "ALTER ROLE ALL RESET quicksand.unfinished_restore;\n"
+UNFINISHED = "SELECT current_setting('quicksand.unfinished_restore', true)"
 MIGRATED_SINCE = "SELECT max(applied_at) > '{moment}' FROM {table}"
 ON_ONE_DISK = ("native", "compose")  # the runtimes whose Postgres nodes share one disk
 OTHER_CLUSTER = "that cluster is not running: the erasures and other carried rows that it has recorded later are lost"
 UNCHANGED = "the databases are as they were"
-RESUME = "start the Postgres nodes that quicksand status shows as stopped, and repeat the restore"
+RESUME = "start any Postgres node that quicksand status shows as stopped, and run"
 
 
 @dataclass(frozen=True)
@@ -116,7 +120,7 @@ def beside(stack: Stack, copy: Stack, target: Target, report: Report) -> None:
     try:
         with signals.handled(), signals.cancellable(), RestoreLock(stack):
             _reject_existing(copy, delete)
-            node, left = _recover(stack, target, report), f"; delete the incomplete copy: {delete}"
+            node, left = _recover(stack, target, report, [MARK_FINISHED]), f"; delete the incomplete copy: {delete}"
             report(f"starting the databases of '{copy.name}'")
             with subprocess.Popen(stack.archive(node, "export"), stdout=subprocess.PIPE) as export:  # noqa: S603  no shell
                 assert export.stdout is not None
@@ -148,9 +152,11 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
     `migrate` runs the migration jobs before the services start. It is optional because a restore may undo a migration.
 
     Until the backup is recovered, an error or a signal starts the services on the unchanged databases. After that,
-    signals are deferred. Raises `StackError` that says what state the stack is in. Call it in the main thread.
+    signals are deferred, and after an error or a kill no service starts until a restore has finished. Raises
+    `StackError` that says what state the stack is in. Call it in the main thread.
     """
-    signals = Signals()
+    signals, resume = Signals(), f"{RESUME}: {_command(stack, target, migrate=migrate)}"
+    mark = MARK_UNFINISHED.format(resume)
     try:
         with signals.handled(), RestoreLock(stack) as lock:
             with signals.cancellable():
@@ -163,16 +169,19 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
                 for each in stack.postgres_nodes:  # cancel an abandoned restore, which the next start would apply
                     run_on_node(stack, each, "stay")
                 reopen = stack.reopening()
-            node, leader, last_start = _stop_and_recover(stack, target, reopen, signals, report)
-            report(f"replacing the databases; if this command is killed from here on, {RESUME}")
+            node, leader, last_start = _stop_and_recover(stack, target, mark, reopen, signals, report)
+            report("replacing the databases")
             try:
+                with suppress(StackError):  # the live cluster may be broken, which is a reason to restore
+                    signals.complete(stack.sql, mark, "postgres")
                 _swap(stack, node, leader, signals, lock, report)
                 signals.complete(_require_still_stopped, stack, last_start)
                 report("emptying the queues and the cache, which are of the time after")
                 signals.complete(_purge_queues_and_cache, stack)
+                signals.complete(stack.sql, MARK_FINISHED, "postgres")
             except (StackError, OSError) as error:
                 raise StackError(
-                    f"{error}; the services are stopped, and the databases may be partly replaced: {RESUME}"
+                    f"{error}; the services are stopped, and the databases may be partly replaced: {resume}"
                 ) from None
             for name in SIDECARS:
                 report(f"warning: {name} is a sidecar, whose database is not restored: it may get replies twice")
@@ -183,10 +192,17 @@ def in_place(stack: Stack, target: Target, report: Report, *, migrate: bool = Fa
         raise StackError(f"interrupted; {UNCHANGED}") from None
 
 
-def _stop_and_recover(
-    stack: Stack, target: Target, reopen: Callable[[], None], signals: Signals, report: Report
+def _command(stack: Stack, target: Target, *, migrate: bool) -> str:
+    """Return the command line that repeats this restore."""
+    moment = f"'{target.moment}'" if target.moment else "latest"
+    options = (f" --cluster {target.cluster}" if target.cluster else "") + (" --migrate" if migrate else "")
+    return f"quicksand restore --stack {stack.name} --to {moment}{options} --in-place"
+
+
+def _stop_and_recover(  # noqa: PLR0917  a step of `in_place`
+    stack: Stack, target: Target, mark: str, reopen: Callable[[], None], signals: Signals, report: Report
 ) -> tuple[str, str, float]:
-    """Stop the services and recover the backup.
+    """Stop the services and recover the backup, on which the statement `mark` is run.
 
     Returns the node that has the recovered cluster, the primary, and the time of the services' last start.
     """
@@ -195,14 +211,23 @@ def _stop_and_recover(
         signals.complete(stack.close)
         with signals.cancellable():
             last_start = max((one.started for one in _instances(stack)), default=0.0)
-            node = _recover(stack, target, report, [*carried.scripts(stack, target.may_lose), *jobs.scripts()])
+            node = _recover(stack, target, report, [*carried.scripts(stack, target.may_lose), *jobs.scripts(), mark])
             leader = survey(stack).leader
             _require_never_started(stack, last_start)
             return node, leader, last_start
     except (StackError, OSError, Cancelled) as error:
         state = f"{str(error) or 'interrupted'}; {UNCHANGED}"
+        if resume := _unfinished(stack):
+            raise StackError(f"{state}, and an earlier restore is unfinished: {resume}") from None
         _start_services(reopen, state, signals, report)
         raise StackError(f"{state}, and the services are up again") from None
+
+
+def _unfinished(stack: Stack) -> str:
+    """Return how to finish an earlier restore, or an empty string if there is none."""
+    with suppress(StackError):
+        return stack.sql(UNFINISHED, "postgres")
+    return ""
 
 
 def _instances(stack: Stack) -> list[Component]:

@@ -59,6 +59,8 @@ RECORD = text("""
 """)
 
 CURRENT_SCHEMA = text("SELECT current_user, current_schema()")
+# `quicksand restore` sets this while the databases and the queues may be of different times. It says what to do.
+RESTORE = text("SELECT 'advice', current_setting('quicksand.unfinished_restore', true)")
 EXTENSIONS = text("SELECT extname FROM pg_extension")
 TABLES = text("""
     SELECT relname FROM pg_class
@@ -324,6 +326,7 @@ def _apply_missing(connection: Any, service: str, *, while_serving: bool) -> str
     # If two migration jobs run at once, the second waits here, and then finds nothing to do.
     connection.execute(text("SELECT pg_advisory_xact_lock(hashtext('migrations'))"))
     connection.execute(text(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'"))
+    _reject_unfinished_restore(service, connection.execute(RESTORE).one()[1])
     _reject_truncated(service, connection)
     connection.execute(text(APPLIED_TABLE))
     scripts = scripts_of(service)
@@ -403,6 +406,11 @@ def find_drift(service: str, applied: Collection[str], catalog: drift.Catalog, m
     return drift.find(service, catalog, more, own_sql)
 
 
+def _reject_unfinished_restore(service: str, advice: str | None) -> None:
+    if advice:
+        raise NotMigratedError(f"a restore is unfinished, so '{service}' must not start: {advice}")
+
+
 def _reject_truncated(service: str, connection: Any) -> None:
     """Raise `NotMigratedError` if the database was restored from a truncated dump."""
     if connection.scalar(IS_TRUNCATED):
@@ -459,6 +467,8 @@ async def check_migrated(database: Database, service: str) -> None:
             if is_sidecar(service):
                 [(role, current)] = await _applied(database, service, CURRENT_SCHEMA)
                 _require_own_schema(service, role, current)
+            [(_, advice)] = await _applied(database, service, RESTORE)
+            _reject_unfinished_restore(service, advice)
             applied = await _applied(database, service, APPLIED)
             of_chassis = dict(await _applied(database, service, chassis_migrations.APPLIED))
             files = dict(await _applied(database, service, branches.FILES))
