@@ -66,6 +66,8 @@ export class Intentions extends EventTarget {
     for (const one of all.values()) {
       if (Date.now() >= one.createdAt + LIFETIME_MS) all.delete(one.key);
       if (Date.now() >= one.until && one.state === "sending") one.state = "unknown";
+      // The record outlives the visit and the login, so it keeps the address and the card only while they may be sent.
+      if (one.body && ["done", "rejected"].includes(one.state)) one.body = { ...one.body, email: "", payment_token: "" };
     }
     if (change) transaction.objectStore(STORE).put(all, this.customer);
     await result(transaction);
@@ -83,10 +85,8 @@ export class Intentions extends EventTarget {
     const options = { onRetry, mayRetry: () => this.all.get(key)?.state === "sending" && Date.now() < this.all.get(key).until };
     this.attempts.set(key, null);
     try {
-      // The record outlives the visit and the login, so it keeps the address and the card only while they are needed.
       const { email, ...order } = await (body ? this.api.place(body, key, options) : this.api.cancel(key, options));
-      const done = { state: "done", order, body: body && { ...body, email: "", payment_token: "" } };
-      await this.#update(key, ["sending", "unknown", "rejected"], done); // it outranks another tab's rejection
+      await this.#update(key, ["sending", "unknown", "rejected"], { state: "done", order }); // it outranks another tab's rejection
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       if (error.status === 401) return onRetry(error); // it says nothing of earlier attempts, so a tab with a login must go on

@@ -545,3 +545,22 @@ async def test_the_browser_keeps_no_address_and_no_card_of_a_finished_order(
     await visitor.says("Your order is cancelled", "visitor@shop.example")
     stored = await eventually(lambda: page.run(STORED), lambda text: text.count('"done"') == 2)
     assert [each for each in (str(order_id), "visitor@shop.example", "tok_ok") if each in stored] == [str(order_id)]
+
+
+async def test_the_browser_keeps_no_address_and_no_card_of_a_rejected_order(buyer: Customer, shop: Shop) -> None:
+    sku = await shop.stock_up(0)
+    await buyer.go(f"checkout/{sku}")
+    await buyer.says("Sold out")
+    await buyer.page.run("document.forms[0].email.value = 'ann@home.example'")
+    await buyer.click(part("pay"))
+    await buyer.says("There are not enough tickets left")
+    stored = await buyer.page.run(STORED) + await buyer.page.run("JSON.stringify(history.state)")
+    assert [each for each in ("rejected", "ann@home.example", "tok_ok") if each in stored] == ["rejected"]
+    assert await buyer.page.run("document.forms[0].email.value") == "ann@home.example"
+
+    await shop.stock_up(1, sku=sku)
+    await buyer.reload()
+    await buyer.says("There are not enough tickets left")
+    await buyer.page.run("document.forms[0].email.value = 'ann@home.example'")
+    await buyer.click(part("pay"))
+    await buyer.says("Your tickets are booked", "ann@home.example")
