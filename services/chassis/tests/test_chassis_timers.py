@@ -10,6 +10,7 @@ from chassis_kit import Note, Noted, Thing, eventually, in_memory, make
 
 from chassis.data import Cause, Database
 from chassis.data.ids import uuid7
+from chassis.data.isolation import Progress, run_batch
 from chassis.messaging import emit
 from chassis.runtime import Shared
 from chassis.timers import Timer, Timers, cancel, metrics, schedule
@@ -120,7 +121,10 @@ async def test_a_backlog_is_fired_in_batches_the_oldest_first(clock):
 
 @pytest.mark.parametrize(
     ("calls", "rung"),
-    [("a", "a"), ("ab", "b"), ("a-", ""), ("-a", "a"), ("-", ""), ("a.-", ""), ("-.a", "a"), ("a!", "first")],
+    [
+        *[("a", "a"), ("aa", "a"), ("a-b", "b"), ("a;b", "b"), ("a-", ""), ("-a", "a"), ("-", "")],
+        *[("a.-", ""), ("-.a", "a"), ("a!", "first")],
+    ],
 )
 async def test_the_last_call_of_a_committed_transaction_counts(clock, calls, rung):
     [id_] = await clock.set(Ring(word="first"))
@@ -132,12 +136,38 @@ async def test_the_last_call_of_a_committed_transaction_counts(clock, calls, run
                     cancel(transaction, thing, Ring)
                 case ".":
                     await transaction.prepare()
+                case ";":
+                    await transaction.commit()
+                    thing = await transaction.locked(Thing, id_)
                 case "!":
                     await transaction.rollback()
                 case word:
                     schedule(transaction, thing, Ring(word=word), after=NOW)
     await clock.step()
     assert (await clock.rung(), await clock.left()) == ([rung] if rung else [], 0)
+
+
+@pytest.mark.parametrize(("second", "after"), [(Ring(word="second"), NOW), (Ring(), HOUR)])
+async def test_a_handler_cannot_lose_its_timer_to_a_second_one_of_that_kind(clock, second, after):
+    async with clock.database.transaction("consumer") as transaction:
+        schedule(transaction, thing := make(transaction), Ring(), after=NOW)
+        await transaction.prepare()
+        with pytest.raises(ValueError, match="give each timer its own kind"):
+            schedule(transaction, thing, second, after=after)
+    await clock.step()
+    assert await clock.rung() == ["ok"]
+
+
+async def test_a_later_handler_of_a_batch_replaces_the_timer(clock):
+    [id_] = await clock.set(Other(), after=HOUR)
+    async with clock.database.transaction("consumer") as transaction:
+
+        async def handle(position):
+            schedule(transaction, await transaction.locked(Thing, id_), Ring(word=str(position)), after=NOW)
+
+        await run_batch(transaction, range(2), handle, Progress())
+    await clock.step()
+    assert await clock.rung() == ["1"]
 
 
 async def test_a_savepoint_restores_the_timer_that_was_scheduled_before_it(clock):

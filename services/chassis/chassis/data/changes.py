@@ -84,6 +84,7 @@ class Changes(ABC):
     """
 
     closed = False
+    turn = 0  # changes with each handler and each commit, because several of them may share this object
     is_replay = False
     """Whether a backfill is rerunning the handler to rebuild data. Events, effects and timers are then discarded."""
 

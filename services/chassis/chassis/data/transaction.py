@@ -171,10 +171,11 @@ class Transaction(Changes):
         `may_roll_back` is set.
         """
         before, self.is_atomic, self._commit_asked = self.rollbacks, True, False
+        self.turn += 1
         try:
             yield
         finally:
-            self.is_atomic = False
+            self.is_atomic, self.turn = False, self.turn + 1
         if self.rollbacks != before and (self._commit_asked or not may_roll_back):
             raise RuntimeError(ROLLED_BACK)
         await self.access.raise_if_aborted()
@@ -274,7 +275,7 @@ class Transaction(Changes):
         await self._commit_uncancelled()
         if self._boundary == COMMAND:
             crash_points.reach("http.after_commit")
-        self.has_committed = True
+        self.has_committed, self.turn = True, self.turn + 1
         # The commit listeners start what follows: the relay publishes the events, and the runner performs the effects.
         for changes in self.members or [self]:
             for listener in self._listeners:

@@ -61,6 +61,7 @@ class Scheduled:
     correlation_id: UUID
     traceparent: str | None
     id: UUID
+    turn: int
 
 
 class Schedule:
@@ -75,7 +76,8 @@ def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta
     """Schedule a timer for a row, if the transaction commits. The new timer replaces the row's timer of that kind.
 
     `after` counts from the start of the transaction. The row must be locked or new, or the commit raises `LookupError`.
-    Raises `ValueError` beyond 100 years, and `TypeError` if the timer belongs to another model.
+    Raises `TypeError` if the timer belongs to another model. Raises `ValueError` beyond 100 years, or if this handler
+    has given the row a different timer of that kind, and has not cancelled it.
 
     ```python
     schedule(changes, booking, Reminder(), after=timedelta(hours=1))
@@ -84,12 +86,18 @@ def schedule(changes: Changes, row: Aggregate, timer: Timer, *, after: timedelta
     if abs(after) > MAX_AFTER:
         raise ValueError(f"timer {timer.kind}: `after` must be within 100 years, not {after.days} days")
     payload, cause = dump(timer), changes.cause
+    earlier = changes.state(Schedule).all.get((row.id, timer.kind))
+    if earlier and earlier.turn == changes.turn and (earlier.payload, earlier.after) != (payload, after):
+        raise ValueError(
+            f"a second timer {timer.kind} of {type(row).__name__} {row.id} would replace the one that this handler has"
+            " scheduled: give each timer its own kind, schedule the next when the first fires, or `cancel` the first"
+        )
     id_ = changes.state(Lineage).next(f"timer {timer.kind}", row, after)
     _set(
         changes,
         row,
         type(timer),
-        Scheduled(row.id, timer, payload, after, cause.correlation_id, tracing.current(), id_),
+        Scheduled(row.id, timer, payload, after, cause.correlation_id, tracing.current(), id_, changes.turn),
     )
 
 

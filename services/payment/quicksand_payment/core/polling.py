@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from chassis.data import Changes
-from chassis.timers import Timer, schedule
+from chassis.timers import Timer, cancel, schedule
 from quicksand_payment.models import Payment
 
 # The limits on doubling the poll interval: few for a customer who is present and takes minutes, and many for an absent
@@ -42,6 +42,7 @@ class Waiting:
 
     def poll_later(self, changes: Changes, payment: Payment, polls: int = 0) -> None:
         """Schedule the next poll of a waiting payment, with exponential backoff. It replaces any earlier timer."""
+        cancel(changes, payment, Poll)  # one handler may follow an outcome, and then a capture
         if payment.status == "authorized" and payment.held_until and changes.now < payment.held_until:
             rest = payment.held_until - changes.now + timedelta(seconds=self.poll_seconds)
             schedule(changes, payment, Poll(number=1), after=rest)
