@@ -7,7 +7,7 @@ from contextvars import ContextVar
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from chassis_kit import Noted, Thing, eventually
+from chassis_kit import Noted, Thing, eventually, maintenance_of
 from sqlalchemy import text
 from structlog.testing import capture_logs
 
@@ -105,6 +105,25 @@ async def test_missed_runs(site, missed, days):
     with capture_logs() as logs:
         assert await site.at("04 12:00", site.instance(missed=missed)) == [f"0{day} 03:00" for day in days]
     assert any("first_skipped" in line for line in logs) == (missed == "latest")
+
+
+@pytest.mark.parametrize(
+    ("deployed", "until", "days"),
+    [(False, "04 12:00", []), (False, "03 02:00", [2, 3, 4]), (True, "04 12:00", [2, 3, 4])],
+)
+async def test_a_removed_job_returns_as_a_new_one_unless_that_is_within_a_day(
+    site, database_address, deployed, until, days
+):
+    await site.at("01 12:00", site.instance(missed="all"))
+    await site.at(until)
+    later = Site(Database(settings_at(database_address, "test_maker")))
+    if deployed:
+        later.instance()
+    await maintenance_of(later.database)._maintain()
+    await later.database.close()
+
+    assert await site.at("04 12:00", site.instance(missed="all")) == [f"0{day} 03:00" for day in days]
+    assert await site.at("05 03:00", site.instance(missed="all")) == ["05 03:00"]
 
 
 @pytest.mark.parametrize("error", [LookupError, asyncio.CancelledError, None])

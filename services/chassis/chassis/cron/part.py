@@ -2,13 +2,14 @@
 
 from collections.abc import Callable
 from functools import partial
-from typing import get_args
+from typing import cast, get_args
 
 from chassis.cron.firing import Firing
 from chassis.cron.job import Job, Missed, Work
 from chassis.cron_times import Schedule
 from chassis.data import Database
 from chassis.runtime import Loop, Shared
+from chassis.schema.maintenance import JobKinds
 from chassis.timers.part import POLL_SECONDS, TimerPart
 
 
@@ -74,7 +75,9 @@ class Cron(TimerPart):
         return register
 
     def join(self, shared: Shared) -> None:
-        step = partial(self.firing.step, shared.get(Database))
+        database = shared.get(Database)
+        cast("JobKinds", database.shared.setdefault(JobKinds, JobKinds())).update(self._jobs)
+        step = partial(self.firing.step, database)
         self._join(shared, self._jobs.keys(), Loop("cron", step, POLL_SECONDS))
 
     async def open(self) -> None:

@@ -15,13 +15,12 @@ from sqlalchemy import TextClause, text
 from chassis.data import Transaction
 from chassis.data.ids import first_id
 from chassis.personal.events import ErasureRequested, Report
+from chassis.schema.maintenance import HAS_TIMERS
 
-# The chassis' table `timers` is recognized by its columns, because a service may have an unrelated table of that name.
-SERVICE = text("""
-    SELECT (SELECT min(applied_at) FROM applied_migrations) AS created_at, count(*) = 2 AS has_timers,
+SERVICE = text(f"""
+    SELECT (SELECT min(applied_at) FROM applied_migrations) AS created_at, ({HAS_TIMERS.text}) AS has_timers,
            to_regclass('chassis_intake') IS NOT NULL AS has_intake
-    FROM pg_attribute WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
-""")
+""")  # noqa: S608  a constant
 # Recent events are selected by UUIDv7 id or by timestamp, because an id has the time of the event's first cause.
 ACTIVITY = text("""
     SELECT 'sent' AS kind, id, type AS name, created_at AS at FROM outbox

@@ -3,6 +3,7 @@
 import math
 import time
 from collections.abc import Awaitable, Callable
+from typing import cast
 
 from sqlalchemy import text
 
@@ -58,6 +59,22 @@ DROP_EFFECTS = deletion(
     f"id < {OLD_ID} AND done_at < {OLD} AND NOT EXISTS (SELECT FROM parked WHERE parked.id = effects.id)",
 )
 DROPPED_AFTER_DAYS = {DROP_KEYS: 7, DROP_SUSPECTS: 1, DROP_MEMBERS: 1, DROP_EFFECTS: 30}
+# The chassis' table `timers` is recognized by its columns, because a service may have an unrelated table of that name.
+HAS_TIMERS = text("""
+    SELECT count(*) = 2 FROM pg_attribute
+    WHERE attrelid = to_regclass('timers') AND attname IN ('aggregate_id', 'next_attempt_at')
+""")
+# If a removed job kept its row, a later job of that name would run all times since. The day of grace keeps the runs of
+# a job that only another release has, as during a rollout or a rollback.
+DROP_REMOVED_JOBS = text("""
+    DELETE FROM timers WHERE aggregate_id = CAST(repeat('0', 32) AS uuid) AND kind ^@ 'cron:'
+        AND kind <> ALL(CAST(:kinds AS text[])) AND next_attempt_at < now() - INTERVAL '1 day'
+    RETURNING kind
+""")
+
+
+class JobKinds(set[str]):
+    """The kinds, in the table `timers`, of this release's scheduled jobs. `Cron` puts them into `Database.shared`."""
 
 
 class DrainedOutbox:
@@ -129,3 +146,7 @@ class Maintenance(Looping):
         )
         for statement, days in DROPPED_AFTER_DAYS.items():
             await delete_all(self._database, statement, days)
+        if (await self._database.fetch(HAS_TIMERS))[0][0]:
+            kinds = [*cast("JobKinds", self._database.shared.get(JobKinds, ()))]
+            for [kind] in await self._database.fetch(DROP_REMOVED_JOBS, {"kinds": kinds}):
+                get_logger().info("forgot a scheduled job that the service no longer has", timer=kind)
