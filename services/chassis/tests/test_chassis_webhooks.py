@@ -42,7 +42,10 @@ from quicksand.verify import messages, snapshot
 
 SECRET, OTHER = "whsec_" + "QUJD" * 8, "whsec_" + "REVG" * 8
 NOTE = text("INSERT INTO notes (subject, word) VALUES (:subject, :word)")
-WRITTEN = "SELECT (SELECT count(*) FROM notes), (SELECT count(*) FROM outbox), (SELECT count(*) FROM inbox)"
+WRITTEN = """
+    SELECT (SELECT count(*) FROM notes), (SELECT count(*) FROM outbox),
+           (SELECT count(*) FROM inbox WHERE source = 'webhook:courier')
+"""
 WAITING = """
     SELECT count(*) = $1 FROM pg_locks WHERE NOT granted AND pid IN (
         SELECT pid FROM pg_locks JOIN pg_database ON pg_database.oid = database WHERE datname = current_database())
@@ -190,7 +193,7 @@ async def test_a_delivery_takes_effect_once_however_often_it_is_replayed(site: S
     assert await site.post(body, headers) == (200, "duplicate")
     assert await site.post(body, signed(body, age=-200)) == (200, "duplicate")
     assert await site.written() == 1
-    [row] = await site.sql.fetch("SELECT id, source, type, subject, seen FROM inbox")
+    [row] = await site.sql.fetch("SELECT id, source, type, subject, seen FROM inbox WHERE subject = $1", subject)
     assert (row["id"].version, *row[1:]) == (7, "webhook:courier", "parcel.moved", subject, 3)
     assert (counted("handled"), counted("duplicate")) == (before[0] + 1, before[1] + 2)
     assert await site.post(body, signed(body, "msg_2")) == (200, "handled")
@@ -203,6 +206,27 @@ async def test_a_redelivery_is_recognized_although_its_time_is_that_of_the_attem
     assert [(await site.post(each))[1] for each in (body, body, other)] == ["handled", "duplicate", "handled"]
     assert await site.post(body, signed(body, "msg_2")) == (200, "handled")
     assert await site.written() == 3
+
+
+async def test_the_search_for_the_first_attempt_reads_no_other_webhook_of_the_subject(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    subject, fetch, plans = uuid7(), site.database.upkeep.fetch, []
+    await site.sql.execute(
+        """INSERT INTO inbox (id, source, type, subject, sequence)
+           SELECT gen_random_uuid(), 'webhook:other', '', $1, n FROM generate_series(1, 5000) AS n""",
+        subject,
+    )
+
+    async def explained(statement: Any, values: Any, **options: Any) -> Any:
+        plans.extend(await fetch(text(f"EXPLAIN ANALYZE {statement.text}"), values))
+        return await fetch(statement, values, **options)
+
+    monkeypatch.setattr(site.database.upkeep, "fetch", explained)
+    body = body_of(subject=subject, timestamp=None)
+    assert [(await site.post(body))[1] for _ in range(2)] == ["handled", "duplicate"]
+    assert plans
+    assert [line for [line] in plans if "Rows Removed" in line and int(line.split()[-1]) > 2] == []
 
 
 @pytest.mark.parametrize("serializable", [False, True])

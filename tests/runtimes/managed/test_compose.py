@@ -99,7 +99,7 @@ async def test_an_order_is_confirmed_by_a_webhook_and_emailed(external, session,
     assert (await shop.ended(customer, order_id))["status"] == "confirmed"
     await eventually(lambda: shop.notifications(customer, order_id), lambda found: "order_confirmed" in found)
     assert external.sql("SELECT id FROM orders", "shop_orders") == order_id
-    webhooks = ("SELECT subject FROM inbox WHERE source LIKE 'webhook:%'", "payments")
+    webhooks = ("SELECT subject FROM inbox WHERE source LIKE 'webhook:_%'", "payments")
     await eventually(lambda: asyncio.to_thread(external.sql, *webhooks), order_id.__eq__)
 
 

@@ -3,6 +3,9 @@
 The inbox also holds consumed events. A webhook's row differs by its source `webhook:<sender>`, and its `sequence` is a
 checksum of the body. A duplicate increments `seen`: that write makes its response wait until the original's commit has
 reached the standby.
+
+Each webhook has a second row, its *alias*, through which the index on `subject` finds it whatever its time. The alias'
+`subject` is the webhook's id with the checksum in place of the time. The two rows' ids differ in the last bit.
 """
 
 import zlib
@@ -26,14 +29,15 @@ MAX_AGE = timedelta(days=INBOX_RETENTION_DAYS - 1)
 MAX_AHEAD = timedelta(days=1)
 
 RECORD = text("""
+    WITH alias AS (
+        INSERT INTO inbox (id, source, type, subject, sequence) VALUES (:alias_id, 'webhook:', '', :alias, 0)
+        ON CONFLICT DO NOTHING)
     INSERT INTO inbox (id, source, type, subject, sequence) VALUES (:id, :source, :type, :subject, :checksum)
     ON CONFLICT (id) DO UPDATE SET seen = inbox.seen + 1
     RETURNING seen, now() AS now
 """)
-LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:hash, :checksum))")
-FIRST_ATTEMPT = text("""
-    SELECT id FROM inbox WHERE subject = :subject AND sequence = :checksum AND right(CAST(id AS text), 22) = :hash
-""")
+LOCK = text("SELECT pg_advisory_xact_lock(uuid_hash_extended(:alias, 0))")
+FIRST_ATTEMPT = text("SELECT id FROM inbox WHERE subject = :alias")
 
 
 def id_of(sender: str, delivery: Delivery) -> UUID:
@@ -49,16 +53,20 @@ def id_of(sender: str, delivery: Delivery) -> UUID:
     return hashed_uuid7(delivery.created, sender, delivery.id)
 
 
-async def first_id(database: Database, transaction: Transaction, id_: UUID, delivery: Delivery, body: bytes) -> UUID:
+async def first_id(database: Database, transaction: Transaction, id_: UUID, body: bytes) -> UUID:
     """Return the id of an earlier attempt that differs only in `created`, or else `id_`. Waits for one in flight.
 
     Some senders state only the attempt's time. The search has its own connection: under SERIALIZABLE, it would make
     deliveries about other subjects conflict.
     """
-    same = {"hash": str(id_)[-22:], "checksum": _checksum(body)}  # the hash is the id without its time
+    same = {"alias": _alias(id_, body)}
     await transaction.access.fetch(LOCK, same)
-    rows = await database.upkeep.fetch(FIRST_ATTEMPT, same | {"subject": delivery.subject}, reset=False)
-    return next((row.id for row in rows), id_)
+    rows = await database.upkeep.fetch(FIRST_ATTEMPT, same, reset=False)
+    return next((UUID(int=row.id.int ^ 1) for row in rows), id_)
+
+
+def _alias(id_: UUID, body: bytes) -> UUID:
+    return UUID(int=_checksum(body) << 80 | id_.int % 2**80)
 
 
 def _checksum(body: bytes) -> int:
@@ -68,7 +76,8 @@ def _checksum(body: bytes) -> int:
 async def record(transaction: Transaction, id_: UUID, sender: str, delivery: Delivery, body: bytes = b"") -> bool:
     """Write a delivery's row, and return whether it is new. Waits for a transaction that has written the same row."""
     values = {"id": id_, "source": SOURCE + sender, "type": printable(delivery.type), "subject": delivery.subject}
-    [row] = await transaction.access.fetch(RECORD, values | {"checksum": _checksum(body)})
+    values |= {"checksum": _checksum(body), "alias": _alias(id_, body), "alias_id": UUID(int=id_.int ^ 1)}
+    [row] = await transaction.access.fetch(RECORD, values)
     transaction.now = row.now
     transaction.state(Lineage).begin(id_, delivery.subject, service=transaction.state(Declared).service)
     return bool(row.seen == 1)

@@ -153,7 +153,7 @@ class Receiver:
                 if attempt.retry_state.attempt_number > 1:
                     TRANSACTION_RETRIES.labels("http").inc()
                 async with database.command(cause) as transaction:
-                    first = await inbox.first_id(database, transaction, id_, delivery, body)
+                    first = await inbox.first_id(database, transaction, id_, body)
                     if fresh := await inbox.record(transaction, first, self._sender.name, delivery, body):
                         transaction.needs_tenant = True
                         async with transaction.atomic():
