@@ -256,19 +256,49 @@ def test_a_mark_needs_no_participant_in_a_project_without_erasures():
     assert generate(code).personal == {}
 
 
-async def test_the_copies_of_a_deleted_row_are_erased_and_a_new_owners_stay(sites):
+@pytest.mark.parametrize("change", ["DELETE FROM rides", "UPDATE rides SET rider = NULL"])
+async def test_the_copies_of_a_row_that_is_deleted_or_loses_its_user_are_erased(sites, change):
     await deploy(sites, Project().code())
     await track(sites)
-    await sites[0].sql.execute("UPDATE rides SET rider = 'ann'; DELETE FROM rides WHERE phone = '555-0100'")
-    await sites[0].sql.execute(
-        "WITH gone AS (DELETE FROM rides RETURNING id) SELECT id INTO TEMPORARY reused FROM gone"
-    )
-    await sites[0].sql.execute("INSERT INTO rides (id, partition, version, rider) SELECT id, 0, 1, 'bob' FROM reused")
+    await sites[0].sql.execute(f"ALTER TABLE rides ALTER rider DROP NOT NULL; {change}")
 
     assert (await erase("ann", *sites)).status == "complete"
 
-    assert (await places(sites, ANN), await places(sites, BOB)) == (set(), {"fares", "outbox"})
-    assert "rides" not in (await sites[0].database.fetch(text(CATALOG)))[0][0], "the trigger must allow batches"
+    assert await places(sites, ANN) == set()
+    assert await places(sites, BOB) >= {"fares", "outbox"}
+    assert "rides" not in (await sites[0].database.fetch(text(CATALOG)))[0][0], "the triggers must allow batches"
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "UPDATE rides SET rider = 'dan', phone = 'new' WHERE rider = 'ann'",
+        """WITH gone AS (DELETE FROM rides WHERE rider = 'ann' RETURNING id)
+           INSERT INTO rides (id, partition, version, rider, phone) SELECT id, 0, 1, 'dan', 'new' FROM gone""",
+    ],
+)
+async def test_it_waits_for_a_row_that_has_passed_to_another_user(sites, change):
+    await deploy(sites, Project().code())
+    await track(sites)
+    await sites[0].sql.execute(change)
+
+    erasure = await erase("ann", *sites)
+
+    assert (erasure.status, await places(sites, ANN)) == ("pending", {"fares", "outbox"})
+    [reason] = erasure.waiting_for
+    assert "has passed to another user" in reason
+    await sites[0].sql.execute(reason.partition("then run ")[2])
+    assert (await resume(erasure.id, *sites)).status == "complete"
+    assert await places(sites, "new") >= {"rides"}
+
+
+async def test_the_triggers_ignore_other_changes_and_let_a_migration_change_the_column(sites):
+    await deploy(sites, Project().code())
+    await track(sites)
+    await sites[0].sql.execute("""
+        UPDATE rides SET rider = rider, driver = 'dan'; ALTER TABLE rides ALTER rider TYPE text;
+        ALTER TABLE rides DROP rider; UPDATE rides SET driver = 'cem'""")
+    assert await sites[0].sql.fetch("TABLE chassis_deleted") == []
 
 
 async def test_the_events_of_a_participants_deleted_row_are_erased(sites):

@@ -2,6 +2,7 @@
 
 import asyncio
 import importlib
+import json
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 
@@ -17,6 +18,7 @@ from chassis.data.ids import first_id
 from chassis.data.systemic import systemic
 from chassis.messaging.consuming import inbox
 from chassis.personal import ErasureRequested, activity
+from chassis.runtime import Shared
 from chassis.schema.days import rotate_days
 from chassis.schema.maintenance import DrainedOutbox
 from chassis.sidecar.arrivals import QUIET_POLLS
@@ -234,27 +236,104 @@ async def test_a_migration_of_the_application_gets_its_lock_beside_a_frozen_side
         await eventually(is_unwatched)
 
 
-async def test_a_sidecar_coordinates_an_erasure_that_covers_waiting_events(server, sidecar, app, admin):
-    await app.execute("ALTER TABLE items ADD phone text; GRANT UPDATE ON items TO depot_app")
-    await app.execute("INSERT INTO items (id, number, phone) VALUES (71, 7, '555'), (81, 8, '666')")
+@pytest.fixture
+async def erasures(server, sidecar, app, admin):
+    """The users 7 and 8 each have an item, with an event that waits for the sidecar."""
+    await admin.execute("TRUNCATE chassis_erasures, chassis_deleted")
+    await app.execute("""
+        ALTER TABLE items ADD IF NOT EXISTS phone text; GRANT UPDATE ON items TO depot_app; DELETE FROM items;
+        INSERT INTO items (id, number, phone) VALUES (71, 7, '555'), (81, 8, '666')""")
     for key in (71, 81):
         await count(app, key, key, extra={"note": "personal"})
     (server.folder / "depot/handlers.py").write_text(HANDLERS)
     importlib.invalidate_caches()
-    erasures = importlib.import_module("depot.handlers").erasures
-    async with sidecar.database.transaction("test") as transaction:
-        await erasures.start(transaction, "7", requested_by="test")
+    return importlib.import_module("depot.handlers").erasures
 
-    async def next_round():
+
+async def start(erasures, sidecar):
+    (shared := Shared()).put(sidecar.database)
+    erasures.join(shared)
+    await erasures.open()
+
+
+async def publish(erasures, sidecar):
+    await sidecar.published()
+    for loop in erasures.loops[1:] * 2:  # the second step ends the pass through all subjects
+        await loop.step()
+
+
+async def erase(erasures, sidecar, admin, user=None):
+    """Request this user's erasure, if any, and run more rounds than it needs. Returns what it waits for."""
+    if user:
+        async with sidecar.database.transaction("test") as transaction:
+            await erasures.start(transaction, user, requested_by="test")
+    for _ in range(10):
         await admin.execute("UPDATE chassis_erasures SET due_at = now() WHERE due_at IS NOT NULL")
         await erasures._run_due(sidecar.database)
-        return await admin.fetchval("SELECT completed_at FROM chassis_erasures")
+    [[is_complete, reasons]] = await admin.fetch("SELECT completed_at NOTNULL, waiting_for FROM chassis_erasures")
+    assert is_complete == (reasons == "[]")
+    return json.loads(reasons)
 
-    assert not any([await next_round() for _ in range(8)])
-    assert "is unpublished" in await admin.fetchval("SELECT waiting_for FROM chassis_erasures")
-    await sidecar.published()
-    await eventually(next_round)
 
-    events = await admin.fetch("SELECT data ->> 'extra' FROM outbox ORDER BY seq")
-    assert [row[0] for row in events] == ["[erased]", '{"note": "personal"}']
-    assert await app.fetchval("SELECT array_agg(phone ORDER BY id) FROM items WHERE id > 70") == ["[erased]", "666"]
+async def erased_events(admin):
+    return await admin.fetchval("SELECT array_agg(data ->> 'extra' = '[erased]' ORDER BY seq) FROM outbox")
+
+
+async def test_a_sidecar_coordinates_an_erasure_that_covers_waiting_events(erasures, sidecar, app, admin):
+    await start(erasures, sidecar)
+    assert "is unpublished" in (await erase(erasures, sidecar, admin, "7"))[0]
+    await publish(erasures, sidecar)
+    assert await erase(erasures, sidecar, admin) == []
+
+    assert await erased_events(admin) == [True, False]
+    assert await app.fetchval("SELECT array_agg(phone ORDER BY id) FROM items") == ["[erased]", "666"]
+
+
+@pytest.mark.parametrize("is_older", [False, True], ids=["published later", "published before the start"])
+@pytest.mark.parametrize("change", ["DELETE FROM items", "UPDATE items SET number = NULL"])
+async def test_an_erasure_covers_a_row_that_is_deleted_or_loses_its_user(
+    erasures, sidecar, app, admin, change, is_older
+):
+    if is_older:
+        await sidecar.published()
+    await start(erasures, sidecar)
+    await publish(erasures, sidecar)
+    await app.execute(change)
+
+    assert await erase(erasures, sidecar, admin, "7") == []
+
+    assert await erased_events(admin) == [True, False]
+    assert await app.fetchval("SELECT array_agg(phone ORDER BY id) FROM items") in (None, ["[erased]", "666"])
+
+
+async def test_an_event_names_the_user_of_a_row_that_the_sidecar_has_never_seen(erasures, sidecar, app, admin):
+    await start(erasures, sidecar)
+    await publish(erasures, sidecar)
+    await count(app, 91, 9, extra={"note": "personal"})
+    await publish(erasures, sidecar)
+
+    assert await erase(erasures, sidecar, admin, "9") == []
+    assert await erased_events(admin) == [False, False, True]
+
+
+async def test_an_erasure_waits_for_a_row_that_the_application_has_passed_on(erasures, sidecar, app, admin):
+    await start(erasures, sidecar)
+    await publish(erasures, sidecar)
+    await app.execute("UPDATE items SET number = 8")
+
+    [reason] = await erase(erasures, sidecar, admin, "7")
+
+    assert "has passed to another user" in reason
+    await admin.execute(reason.partition("then run ")[2])
+    assert await erase(erasures, sidecar, admin) == []
+
+
+async def test_a_lock_on_the_users_table_delays_the_record_but_no_event(erasures, sidecar, app, admin):
+    await start(erasures, sidecar)
+    async with app.transaction():
+        await app.execute("LOCK items")
+        with pytest.raises(DBAPIError, match="lock timeout"):
+            await publish(erasures, sidecar)
+        assert len(sidecar.events) == 2
+    await publish(erasures, sidecar)
+    assert await admin.fetchval("SELECT array_agg(link ORDER BY link) FROM chassis_deleted") == ["7", "8"]

@@ -119,9 +119,11 @@ class Consumers(Part):
 
     async def run(self) -> None:
         async with asyncio.TaskGroup() as group:
-            for loop in self._sharing.loops:
+            for loop in (*self._sharing.loops, *self._consumer.loops):
                 group.create_task(loop.run(), name=loop.name)
             await self._worker.run()
+            for loop in self._consumer.loops:
+                loop.stop()
             await self._sharing.end()
 
     def leave(self) -> None:

@@ -26,6 +26,7 @@ from chassis.personal import activity, deletions, metrics
 from chassis.personal import subjects as sagas
 from chassis.personal.events import ErasureReported, ErasureRequested, Report
 from chassis.personal.inventory import Columns, Inventory
+from chassis.personal.owners import Owners
 from chassis.personal.participant import run_round
 from chassis.personal.table import StoredErasure
 from chassis.restores import CarriedOver
@@ -99,10 +100,12 @@ class ErasureCoordinator(Looping):
         shared.put(self)
         self._database = shared.get(Database)
         self._carried.join(shared)
-        self.loops = [Loop("erasures", partial(self._run_due, self._database), POLL_SECONDS)]
+        self._owners = Owners(self.inventory)
+        self.loops = [Loop("erasures", partial(self._run_due, self._database), POLL_SECONDS), *self._owners.loops]
 
     async def open(self) -> None:
         await deletions.track(self.inventory, self._database)
+        await self._owners.open(self._database)
         await self._carried.open()
 
     async def start(self, transaction: Transaction, user: str, *, requested_by: str) -> UUID:

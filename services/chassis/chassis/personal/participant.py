@@ -21,6 +21,7 @@ from chassis.messaging import Consumer, emit
 from chassis.personal import activity, copies, deletions, rows, unmapped
 from chassis.personal.events import ErasureRequested, Report, erasure_report
 from chassis.personal.inventory import Columns, Inventory
+from chassis.personal.owners import Owners
 from chassis.personal.redaction import Redaction
 from chassis.personal.subjects import ANY_ID, upcoming
 from chassis.personal.table import StoredErasure
@@ -62,7 +63,9 @@ class ErasureParticipant:
         if self._reported not in consumer.contract.publishes:
             raise ValueError(f'{service} takes part in erasures: add erasure_report("{service}") to CONTRACT.publishes')
         consumer.on(ErasureRequested)(self._handle_request)
-        consumer.preparations.append(partial(deletions.track, self.inventory))
+        owners = Owners(self.inventory)
+        consumer.preparations += [partial(deletions.track, self.inventory), owners.open]
+        consumer.loops += owners.loops
 
     async def _handle_request(self, request: ErasureRequested, transaction: Transaction) -> None:
         erasure = await transaction.locked_or_draft(StoredErasure, request.subject, user_id=request.user, round=0)
@@ -106,6 +109,8 @@ async def run_round(
             return Report(unfinished=[str(error)], fields=fields)
         report = await _examine(transaction, connection, inventory, request, extra)
         report.upcoming = await upcoming(connection, inventory, request, until)
+        if request.last and not report.found:
+            report.unfinished += await deletions.passed_on(connection, inventory, request.user)
     report.fields = fields
     if request.erase and report.found:
         erasure.erased_at = transaction.now

@@ -100,7 +100,7 @@ async def read(
         own = {column: value for column, value in replacements.items() if column.table is table}
         unfinished = or_(false(), *(each for each in inventory.unfinished if table in select(each).get_final_froms()))
         owners, extra = _of_table(inventory.users, table), unmapped.get(table, [])
-        foreign = or_(false(), *(_is_another(each, request.user) for each in owners))
+        foreign = or_(false(), *(is_another(each, request.user) for each in owners))
         query = select(table, *map(sql.column, extra), unfinished.label(UNFINISHED), foreign.label(FOREIGN))
         query = query.order_by(*table.primary_key)
         if request.last and not is_aggregate:
@@ -122,7 +122,7 @@ def _emitting(inventory: Inventory, table: Table, request: ErasureRequested) -> 
     """In a sidecar, yield conditions that select the application's rows which the batch's events are about."""
     for each in inventory.users:
         if entity_of(each) and column_of(each).table is table and (subject := subject_of(each)) is not None:
-            yield has_id(column_of(each), request.user) & subject.in_(request.subjects)
+            yield (has_id(column_of(each), request.user) | column_of(each).is_(None)) & subject.in_(request.subjects)
 
 
 def _of_table(attributes: Columns, table: Table) -> list[Column[Any]]:
@@ -133,7 +133,7 @@ def has_id(column: Column[Any], *ids: UUID | str) -> ColumnElement[bool]:
     return column.in_([stored_id(column, each) for each in ids])
 
 
-def _is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
+def is_another(owner: Column[Any], user: str) -> ColumnElement[bool]:
     return owner.is_not(None) & owner.is_distinct_from(stored_id(owner, user))
 
 

@@ -25,7 +25,7 @@ from chassis.messaging.events import Contract, Envelope, Event, read
 from chassis.messaging.new_fields import NEW_FIELDS, NewerVersionError, require_all
 from chassis.messaging.parked.parking import WAITING, Outcome, Parked, store
 from chassis.runtime import crash_points
-from chassis.runtime.loop import failing_on_foreign_cancellation
+from chassis.runtime.loop import Loop, failing_on_foreign_cancellation
 from chassis.telemetry import bound, get_logger
 from chassis.telemetry.metrics import OTHER
 
@@ -82,6 +82,7 @@ class Consumer:
         self.aggregate = aggregate
         self.key = key
         self.preparations: list[Callable[[Database], Awaitable[None]]] = []  # awaited at the start, perhaps repeatedly
+        self.loops: list[Loop] = []  # they run beside the handlers
         self._handlers: dict[str, tuple[type[Event], Handler[Any]]] = {}
         self._skips_history: dict[str, bool] = {}  # by event type
 
