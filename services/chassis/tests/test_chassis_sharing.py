@@ -13,6 +13,7 @@ from chassis_listening import Listening, noted, said
 import chassis.messaging.partitions.ownership
 from chassis.data.database import Database
 from chassis.messaging.partitions.ownership import Held, LostPartitionError
+from chassis.runtime import Loop
 from chassis.schema.tables import PARTITIONS
 
 pytestmark = pytest.mark.slow
@@ -144,3 +145,16 @@ async def test_a_process_that_was_replaced_commits_nothing(database: Database, b
     await sql.execute("UPDATE partitions SET holder = 'me'")
     await listening.process(database, said("in time"))
     assert await noted(sql) == ["in time"]
+
+
+async def test_a_consumers_loop_runs_until_its_instance_stops(instances: Instances) -> None:
+    stepped = asyncio.Event()
+
+    async def step() -> None:
+        stepped.set()
+
+    instance = await instances.start(1)
+    instance.listening.consumer.loops.append(loop := Loop("beside", step, 3600))
+    await stepped.wait()
+    await instance.stop()
+    assert loop.ended.is_set()
