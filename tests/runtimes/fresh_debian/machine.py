@@ -82,15 +82,15 @@ class Machine:
         _run(*self._enter, "mmdebstrap", *options, release, root, *sources)
         for source, target in (("/etc/hosts", "/etc/hosts"), (_certificates(), CERTIFICATES)):
             _run(*self._enter, "install", "--mode=0644", source, f"{root}{target}")
-        python = conda.program("python", PYTHON)  # Debian 12 and 13 have only older ones
-        _run(*self._enter, "cp", "--archive", "--parents", python.parents[1], root)
-        _run(*self._enter, "ln", "--symbolic", python, f"{root}/usr/local/bin/python3.15")
         _run(*self._enter, "env", f"--chdir={root}", "sh", "-ec", MOUNTS)
         user, home, _ = self._account
         if self._account != ROOT:
             _run(*self._enter, "chroot", root, "sh", "-ec", ADD_USER, "sh", user, home)
+        python = f"{home}/.python"  # Debian 12 and 13 have only older ones, and uv installs into the home, too
+        _run(*self._enter, "cp", "--archive", conda.program("python", PYTHON).parents[1], f"{root}{python}")
+        _run(*self._enter, "ln", "--symbolic", f"{python}/bin/python3.15", f"{root}/usr/local/bin")
         _run(*self._enter, "git", "clone", "--quiet", "--no-local", CHECKOUT, f"{root}{self.clone}")
-        _run(*self._enter, "chroot", root, "chown", "--recursive", f"{user}:", self.clone)
+        _run(*self._enter, "chroot", root, "chown", "--recursive", f"{user}:", home)
 
 
 @contextmanager
