@@ -20,6 +20,12 @@ LEAVING = "leaving@shop.example"
 REFUNDS = {"slow": SlowRefund(seconds=12), "fails once": SlowRefund(fails=True)}
 # For each final status of an order, the statuses that its payment may have.
 PAYMENTS = {"confirmed": {"captured"}, "cancelled": {"declined", "voided", "refunded"}}
+# For each event, the email that an erasure may prevent. A confirmation must be sent all the same.
+EMAILS = {
+    "order.cancelled.v1": "order_cancelled",
+    "payment.refunded.v1": "payment_refunded",
+    "payment.externally_refunded.v1": "part_refunded",
+}
 SUBJECTS = {"order": "id", "payment": "id", "notification": "order_id"}  # by service: the column with the order's id
 # Finds the orders, up to id $1, for which a service still stores an email address.
 ADDRESSES = """
@@ -167,8 +173,9 @@ async def check_emails(system: System) -> Iterable[str]:
     due |= {(str(event.subject), "order_confirmed") for event in system.events if event.type == "order.confirmed.v1"}
     lost = {key for key, charge in system.fake(FakeProvider).charges.items() if charge.dispute == "lost"}
     due |= {(id_, "payment_refunded") for id_, status in payments.items() if status == "refunded" and id_ not in lost}
+    due |= {(str(event.subject), "part_refunded") for event in system.events if event.data.get("is_new_part")}
     erased = (event for event in system.events if event.data.get("email") == ERASED)
-    unsendable = {(str(event.subject), event.type.removesuffix(".v1").replace(".", "_")) for event in erased}
+    unsendable = {(str(event.subject), EMAILS.get(event.type)) for event in erased}
     given = {str(event.subject): event.data["email"] for event in system.events if event.type == "order.placed.v1"}
     sent = b"".join(mail.message for mail in system.fake(FakeMailer).sent)
     rows = await system.fetch("notification", "SELECT id::text, order_id::text, kind, status FROM notifications")
@@ -177,7 +184,7 @@ async def check_emails(system: System) -> Iterable[str]:
         for id_, order, kind, status in rows
         if (status == "failed" if given[order] == UNKNOWN_RECIPIENT else status == "sent" and id_.encode() in sent)
     }
-    wrong = (due ^ done) - {(order, kind) for order, kind in unsendable if kind != "order_confirmed"}
+    wrong = (due ^ done) - unsendable
     return [f"{kind} of {order} is {'missing' if (order, kind) in due else 'wrong'}" for order, kind in wrong]
 
 

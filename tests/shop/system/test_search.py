@@ -12,7 +12,7 @@ from chassis.effects import RetryableError
 from chassis.http.failures import CONSECUTIVE
 from order.models import Order
 from quicksand.base.errors import StackError
-from quicksand.explore import Act, Deliver, Redeliver, Wait, action, actions, replay, report
+from quicksand.explore import Act, Call, Deliver, Redeliver, Wait, action, actions, replay, report
 from quicksand.explore.actions import Workload
 from quicksand.explore.history import Plan
 from quicksand.explore.player import Player
@@ -127,3 +127,14 @@ async def test_an_effect_may_wait_for_days(system):
     system.use(Slow())
     await replay(system, Act("place", "#1", card="tok_3ds"), Act("cancel", "#1"))
     assert system.now >= ready_at
+
+
+@pytest.mark.parametrize("cents", [None, 100])
+async def test_the_shops_checks_expect_the_emails_of_a_refund_by_hand(system_host, cents):
+    steps = [
+        Act("place", "#1", card="tok_ok"),
+        Deliver("payment", "order.placed #1"),
+        Call("payment", "charge #1"),
+        Act("refund_in_dashboard", "#1", cents=cents),
+    ]
+    assert (await Player(system_host, actions.load()).replay(steps)).violation is None
