@@ -71,8 +71,8 @@ def main() -> None:
         warnings = _check_contracts(arguments.accept)
         _renew_topology()
         files, stale = generated()
-    except Exception:
-        _reject_conflicts()  # if merge conflicts remain, report those as the likely cause
+    except Exception as error:
+        _note_conflicts(error)
         raise
     for path, content in files.items():
         _update(path, content)
@@ -80,7 +80,8 @@ def main() -> None:
         path.unlink()
         with suppress(OSError):  # keep a directory that has other files
             os.removedirs(path.parent)
-    _reject_conflicts()
+    if names := _conflicts():
+        raise StackError(f"the merge has left conflicts in {names}: resolve those in your own text, then run {COMMAND}")
     from quicksand.dev.generate import limits  # noqa: PLC0415  see the docstring
 
     _print_new([*warnings, *(f"warning: {each}" for each in (*limits.of_checkout(), *dependencies.warnings()))])
@@ -151,9 +152,16 @@ def _update(path: Path, content: bytes) -> None:
         path.write_bytes(content)  # write in place, to keep the mode and so that containers' mounts see the change
 
 
-def _reject_conflicts() -> None:
-    if names := ", ".join(str(file.relative_to(CHECKOUT)) for file in conflicts.unresolved(CHECKOUT)):
-        raise StackError(f"the merge has left conflicts in {names}: resolve those in your own text, then run {COMMAND}")
+def _note_conflicts(error: Exception) -> None:
+    if names := _conflicts():
+        error.add_note(
+            f"correct that, then run {COMMAND}, which resolves conflicts in generated text."
+            f" The merge has left conflicts in {names}; one in your own text may be the cause"
+        )
+
+
+def _conflicts() -> str:
+    return ", ".join(str(file.relative_to(CHECKOUT)) for file in conflicts.unresolved(CHECKOUT))
 
 
 def _generators() -> list[ModuleType]:
@@ -219,4 +227,4 @@ if __name__ == "__main__":
     try:
         main()
     except StackError as error:
-        raise SystemExit(str(error)) from None
+        raise SystemExit("\n".join([str(error), *getattr(error, "__notes__", [])])) from None

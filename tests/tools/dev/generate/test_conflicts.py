@@ -4,6 +4,8 @@ import subprocess
 
 import pytest
 
+from quicksand.base.errors import StackError
+from quicksand.dev.generate import __main__ as generate
 from quicksand.dev.generate import conflicts
 
 GIT = ("git", "-c", "user.name=test", "-c", "user.email=test@quicksand.example")
@@ -66,3 +68,16 @@ def test_a_resolution_by_hand_stays(tmp_path):
 
 def test_outside_a_repository_there_are_none(tmp_path):
     assert conflicts.unresolved(tmp_path) == []
+
+
+@pytest.mark.parametrize("kind", [ValueError, StackError])
+def test_conflicts_do_not_hide_an_error_that_keeps_them_from_being_resolved(tmp_path, monkeypatch, kind):
+    def fail():
+        raise kind("the job must say what runs after downtime")
+
+    file = merged(tmp_path, "ours\n", "theirs\n")
+    monkeypatch.setattr(generate, "CHECKOUT", tmp_path)
+    monkeypatch.setattr(generate.dependencies, "update", fail)
+    monkeypatch.setattr("sys.argv", ["generate"])
+    with pytest.raises(kind, match=f"(?s)after downtime.*{file.name}"):
+        generate.main()
