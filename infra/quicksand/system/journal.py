@@ -58,10 +58,8 @@ def summarized(entries: Iterable[Entry], since: datetime) -> list[Entry]:
     firsts: dict[frozenset[str], Entry] = {}
     for entry in (replace(each) for each in entries):
         if kept and _is_ignored_event(entry, kept[-1]):
-            kept[-1].notes = [
-                *kept[-1].notes,
-                *(Note(f"then {entry.service} {fact}", detail) for fact, detail in entry.notes),
-            ]
+            notes = entry.notes or [Note(f"{entry.text}, and changes nothing")]
+            kept[-1].notes = [*kept[-1].notes, *(Note(f"then {entry.service} {fact}", more) for fact, more in notes)]
             kept[-1].arrows = kept[-1].arrows + entry.arrows
         elif entry.at > since and (first := firsts.setdefault(frozenset(entry.facts), entry)) is not entry:
             first.times += entry.times
@@ -74,7 +72,7 @@ def _is_ignored_event(entry: Entry, before: Entry) -> bool:
     """Whether the entry only ignores or postpones an event that the previous entry has emitted."""
     emitted = entry.text.partition(" (")[0].replace("receives", "emits", 1)
     verbs = {note.fact.partition(" ")[0] for note in entry.notes}
-    return emitted in before.facts and verbs in ({"ignores"}, {"postpones"})
+    return emitted in before.facts and verbs in (set(), {"ignores"}, {"postpones"})
 
 
 def differences(before: State, after: State, tables: Mapping[str, Table], names: Names) -> list[Note]:
