@@ -17,7 +17,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
 from hashlib import sha256
 from importlib.util import find_spec
 from pathlib import Path
@@ -25,7 +25,7 @@ from threading import Event, Thread
 from typing import NoReturn
 
 from quicksand.base import engines, files, uv, workspace
-from quicksand.base.checkout import CHASSIS, CHECKOUT, KIT, PACKAGE, PYTHON, UNPACKED, VENV
+from quicksand.base.checkout import CHASSIS, CHECKOUT, INSTALLED, KIT, PACKAGE, PYTHON, UNPACKED, VENV
 from quicksand.base.errors import StackError
 from quicksand.base.locks import try_lock
 
@@ -42,6 +42,7 @@ exec "$(dirname "$0")/python" -P -m quicksand "$@"
 """
 OLDEST_PYTHON = (3, 15)
 INSTALL_MUTEX = VENV / "lock"
+OLDER = Path(INSTALLED, ".older", VENV.name)  # where an upgrade keeps a `.venv` whose Python is too old
 PATHS = "quicksand.pth"
 PROGRESS_SECONDS = 20.0
 SHOWN_LINES = 5
@@ -154,6 +155,33 @@ def make(libraries: str) -> bool:
         advice = files.FULL if files.mentions_full_disk(str(error)) else advice
         raise StackError(f"{VENV} cannot be made ({error}): {advice}") from None
     return missing
+
+
+@contextmanager
+def restoring_older() -> Iterator[None]:
+    """Set aside a `.venv` whose Python is too old, and put it back if the block fails.
+
+    The version that an upgrade goes back to needs it: that version's libraries may have no builds for this Python.
+    """
+    older = CHECKOUT / OLDER
+    shutil.rmtree(older.parent, ignore_errors=True)
+    if _is_for_another_python():
+        with suppress(OSError):  # a mount point cannot be moved, so it is renewed in place
+            older.parent.mkdir()
+            VENV.rename(older)
+    try:
+        yield
+    except BaseException:
+        restore_older(CHECKOUT)
+        raise
+    shutil.rmtree(older.parent, ignore_errors=True)
+
+
+def restore_older(project: Path) -> None:
+    """Put back the `.venv` that an upgrade of this project has set aside, if there is one."""
+    if (older := project / OLDER).exists():
+        shutil.rmtree(project / VENV.name, ignore_errors=True)
+        older.rename(project / VENV.name)
 
 
 def _can_resolve_merge() -> bool:

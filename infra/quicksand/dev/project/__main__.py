@@ -18,6 +18,7 @@ from quicksand.base import home
 from quicksand.base.checkout import KIT
 from quicksand.base.errors import StackError
 from quicksand.base.parser import Parser
+from quicksand.cli import environment
 from quicksand.dev.project import pin
 
 NAME = re.compile(r"[a-z][a-z0-9-]{0,29}")
@@ -139,6 +140,7 @@ def _upgrade(arguments: argparse.Namespace) -> None:
     except BaseException:
         if old and old != new:
             print(f"the upgrade has failed: going back to {old}", file=sys.stderr, flush=True)
+            environment.restore_older(project)  # the new version cannot do that if it was killed
             old.save(project)
             for added in pin.wheels(project) - before:  # delete these before `move_to`, which may fail again
                 added.unlink()
