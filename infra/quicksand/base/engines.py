@@ -37,3 +37,10 @@ def in_use(project: Path = CHECKOUT) -> dict[str, Path]:
             if (engine := toml_file.load(file).get("engine")) and (place := folder(file.parent.name, str(engine))):
                 found[file.parent.name] = place
     return found
+
+
+def overlays() -> dict[str, tuple[str, Path]]:
+    """Return the service and the source of each Compose file that a project generates for its engines, by its path."""
+    used = in_use().items() if KIT != CHECKOUT else ()
+    found = ((service, pinned()[folder.name].parent.glob("*.compose.yml")) for service, folder in used)
+    return {f"infra/compose/{file.name}": (service, file) for service, files in found for file in files}

@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 
-from quicksand.base import backup_settings, env_file, heartbeat, login, text
+from quicksand.base import backup_settings, engines, env_file, heartbeat, login, text
 from quicksand.base.checkout import CHECKOUT, located
 from quicksand.base.errors import StackError
 from quicksand.base.project import PROJECT
@@ -40,9 +40,10 @@ class Risk:
 def of_simulator(one: Simulator) -> Risk:
     marker = simulated.variable(one.name)
     files = (file for folder in ("services/*", "infra/compose") for file in CHECKOUT.glob(f"{folder}/*.compose.yml"))
-    overlays = (file for file in sorted(files) if marker in text.read(file))
-    if overlay := next(overlays, None):
-        repair = f"add {overlay.relative_to(CHECKOUT).as_posix()} to COMPOSE_FILE"
+    overlays = {file.relative_to(CHECKOUT).as_posix(): file for file in files}
+    overlays |= {path: source for path, (_, source) in engines.overlays().items()}  # they may not be generated yet
+    if overlay := next((path for path in sorted(overlays) if marker in text.read(overlays[path])), None):
+        repair = f"add {overlay} to COMPOSE_FILE"
     else:
         repair = "name the real system" if one.used_with else f"name the real system, and set {marker}=true"
     means, _, page = (one.warning or "a simulator stands in for a real system").partition("; see ")

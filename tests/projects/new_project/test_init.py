@@ -118,6 +118,12 @@ def test_a_failed_upgrade_leaves_the_project_as_it_was(project, tmp_path):
 
 
 @pytest.mark.long
+def test_a_new_service_with_an_engine_leaves_no_generated_file_outdated(project):
+    quicksand(project, "new-service", "mail", "--from", "notification", "--listens-to", "booking.confirmed")
+    quicksand(project, "generate", "--check")
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("ending", [".whl", "-copy.whl"])
 def test_a_failed_upgrade_keeps_the_wheel_that_the_user_has_put_into_the_project(project, tmp_path, ending):
     wheel = later(project, tmp_path, {"infra/quicksand/dev/generate/redis.py": b"raise SystemExit('it is broken')"})

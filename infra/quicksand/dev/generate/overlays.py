@@ -6,7 +6,6 @@ Quicksand's own repository has these files beside each engine, where they name t
 import re
 
 from quicksand.base import engines
-from quicksand.base.checkout import CHECKOUT, KIT
 from quicksand.base.services import ROOM
 
 PATTERNS = ["infra/compose/*.compose.yml"]
@@ -14,11 +13,8 @@ PATTERNS = ["infra/compose/*.compose.yml"]
 
 def files() -> dict[str, str]:
     found = {}
-    for service, folder in engines.in_use().items() if KIT != CHECKOUT else ():
-        source = engines.pinned()[folder.name].parent
-        names = {source.name: service, "room": ROOM}
-        for file in source.glob("*.compose.yml"):
-            text = file.read_text(encoding="utf-8")
-            parts = re.split(rf"(?m)(?<=^  )({'|'.join(names)})(?=:)", text)
-            found[f"infra/compose/{file.name}"] = "".join(names.get(part, part) for part in parts)
+    for path, (service, source) in engines.overlays().items():
+        names = {source.parent.name: service, "room": ROOM}
+        parts = re.split(rf"(?m)(?<=^  )({'|'.join(names)})(?=:)", source.read_text(encoding="utf-8"))
+        found[path] = "".join(names.get(part, part) for part in parts)
     return found
