@@ -40,7 +40,7 @@ def _with_engine(arguments: Namespace) -> None:
         sys.exit("an engine has its own events and calls: leave out --emits, --effect, --names and --no-routes")
     given = (arguments.name, arguments.source or "", arguments.listens_to)
     if arguments.replace_copy:
-        commands.replace_copy(Plan.of_copy(*given), dry_run=arguments.dry_run)
+        commands.replace_copy(Plan.of_copy(*given), dry_run=arguments.dry_run, discard_edits=arguments.discard_edits)
     else:
         commands.with_engine(Plan.parse(*given), dry_run=arguments.dry_run)
 
@@ -75,6 +75,7 @@ def _parser() -> Parser:
     )
     new.add_argument("--from", dest="source", metavar="SERVICE", help="use the engine of this service of Quicksand's")
     new.add_argument("--replace-copy", action="store_true", help="with --from: move a copy of 1.5.0 to the engine")
+    new.add_argument("--discard-edits", action="store_true", help="with --replace-copy: replace edited files, too")
     new.add_argument("--emits", metavar="EVENT", help="the event to publish, such as shipment.dispatched")
     new.add_argument("--no-routes", action="store_true", help="with --listens-to and --emits: no HTTP API")
     new.add_argument("--effect", metavar="WHOM", help="the external system to call, such as carrier")

@@ -16,7 +16,7 @@ from quicksand.cli.environment import write_pth_and_script
 from quicksand.dev.git import git
 from quicksand.dev.scaffold import dependency, template
 from quicksand.dev.scaffold.answers import Answers
-from quicksand.dev.scaffold.engines import erasures, moving, writing
+from quicksand.dev.scaffold.engines import copies, erasures, moving, writing
 from quicksand.dev.scaffold.engines.plan import Plan
 from quicksand.dev.scaffold.trial import Changes, Trial, apply, files
 from quicksand.topology.contracts import load
@@ -59,11 +59,18 @@ def with_engine(plan: Plan, *, dry_run: bool) -> None:
     _print(plan.advice)
 
 
-def replace_copy(plan: Plan, *, dry_run: bool) -> None:
-    """Move a copied service to its engine. Raises `StackError` if an edit would be lost that git does not have."""
+def replace_copy(plan: Plan, *, dry_run: bool, discard_edits: bool) -> None:
+    """Move a copied service to its engine. Raises `StackError` if an edit would be lost, unless it is discarded."""
     _print(f"moving services/{plan.name} to {plan.recipe.engine}, in a copy of the repository")
     if _uncommitted([CHECKOUT / "services" / plan.name, CHECKOUT / "docs" / "runbooks"]) != []:
         raise StackError(f"commit services/{plan.name} and docs/runbooks first, so that git keeps the copy's files")
+    if not discard_edits and (edited := moving.edited(CHECKOUT, plan)):
+        since = copies.first_commit(CHECKOUT / "services" / plan.name)
+        raise StackError(
+            "\n  ".join(["you have edited files that the engine replaces, so nothing was written:", *edited])
+            + f"\nread `git diff {since} -- FILE`, add --discard-edits, and then make the edits that you need again."
+            " The defaults of your settings stay: see docs/how-to/templates.md#moving-a-copy-to-its-engine"
+        )
     add(plan.name, lambda trial: moving.move(trial.root, trial.python, plan), dry_run=dry_run, page="templates")
     if plan.events:
         _print(plan.advice)

@@ -11,15 +11,18 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from functools import partial
+from typing import Literal
 from uuid import UUID
 
 import pytest
+import yaml
+from pydantic import BaseModel, Field
 
 from chassis.messaging import Contract, Event
 from launcher import write
 from outside.checkout import run
 from quicksand.base.checkout import KIT
-from quicksand.dev.scaffold.engines import copies, erasures, writing
+from quicksand.dev.scaffold.engines import copies, erasures, moving, writing
 from quicksand.dev.scaffold.engines.events import consumed
 from quicksand.dev.scaffold.engines.plan import Plan
 from quicksand.dev.scaffold.engines.recipe import Recipe
@@ -170,6 +173,54 @@ def test_a_copy_is_named_with_its_way_to_the_engine(tmp_path, has_mapping):
     assert "faults about money" in warning
     assert warning.index("git diff") < warning.index("new-service fees --from payment --replace-copy")
     assert ("--listens-to" in warning) != has_mapping
+
+
+def test_a_move_keeps_the_defaults_that_the_user_has_changed_or_added():
+    class Inherited(BaseModel):
+        log_level: str = "info"
+
+    class Copied(Inherited):
+        provider: Literal["simulator", "stripe"] = "stripe"
+        provider_poll_seconds: float = 5
+        action_ttl_seconds: float = Field(4 * 3600, gt=0)
+        greeting: str = 'Say "hi"'
+
+    made = plan("billing", "payment", Renewed)
+    made_files = writing.of_service(made)
+    values = {**vars(made), "database": "billing", "kept_settings": moving.own_settings(Copied, made)}
+    moved = writing.JINJA.get_template("macros.jinja").make_module(values).settings("PaymentSettings")
+
+    assert moved.removeprefix(made_files["services/billing/billing/settings.py"].rstrip()).splitlines()[1:] == [
+        "    provider: str = 'stripe'",
+        "    action_ttl_seconds: float = 14400",
+        """    greeting: str = 'Say "hi"'""",
+    ]
+
+
+def test_a_move_names_the_edited_files_that_it_would_replace(tmp_path):
+    def commit(content, *names):
+        for name in names:
+            write(tmp_path / "services/fees" / name, content)
+        run(tmp_path, "git", "add", "--all")
+        run(tmp_path, "git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--message=Change")
+
+    replaced = ["alerts.yml", "fees/app.py", "fees/settlement/books.py"]
+    others = ["service.toml", "fees/mapping.py", "fees/notes.py", "tests/test_fees_holds.py"]
+    run(tmp_path, "git", "init")
+    commit(b"copied", *replaced, *others, "fees/api.py")
+    assert moving.edited(tmp_path, plan("fees", "payment")) == []
+
+    commit(b"edited", *replaced, *others)
+    assert moving.edited(tmp_path, plan("fees", "payment")) == [f"services/fees/{name}" for name in replaced]
+
+
+def test_a_moved_copys_compose_file_settles_the_risk_of_its_simulator(tmp_path):
+    (file := tmp_path / "stripe.compose.yml").write_text("# Stripe\nservices:\n  fees: {}\nsecrets: {}\n")
+
+    moving.settle_risks(tmp_path, plan("fees", "payment"))
+
+    settled = {"build": {"args": {"PROVIDER_REPLACED": "true"}}}
+    assert yaml.safe_load(file.read_text())["services"] == {"fees": {}, "production-risks": settled}
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ WARNING = """\
 warning: services/{name} is a copy of {recipe.name}. It keeps running, but upgrades do not reach it.
   This release corrects {recipe.copy.lacks}. The copy keeps them.
   Move it to the package {recipe.engine}. It keeps its database, its queues and its mapping.
-  1. Look at your own edits. Only those of its manifest, events.py, mapping.py and texts stay:
+  1. Look at your own edits. Only its manifest, events.py, mapping.py, texts and the defaults of its settings stay:
        git diff {added} -- services/{name}
   2. Commit, and then run:
        quicksand new-service {name} --from {recipe.name} --replace-copy{listens_to}
@@ -28,15 +28,19 @@ def has_mapping(folder: Path) -> bool:
     return file.exists() and b"SKIP_HISTORY" in file.read_bytes()
 
 
+def first_commit(folder: Path) -> str:
+    """Return the commit that has added the copy, or HEAD if git does not know it."""
+    return (git(folder, "log", "--diff-filter=A", "--format=%h", "-1", "--", "service.toml") or "").strip() or "HEAD"
+
+
 def warnings(project: Path) -> Iterator[str]:
     """Yield a warning for each copy, with the steps that move it to its engine."""
     for recipe in Recipe.all().values():
         for folder in (each for each in sorted(project.glob("services/*/")) if is_copy(each, recipe)):
-            added = git(project, "log", "--diff-filter=A", "--format=%h", "-1", "--", folder / "service.toml")
             yield WARNING.format(
                 name=folder.name,
                 recipe=recipe,
-                added=(added or "").strip() or "HEAD",
+                added=first_commit(folder),
                 listens_to="" if has_mapping(folder) else " --listens-to EVENT,..",
                 manual=INSTALLED,
             )

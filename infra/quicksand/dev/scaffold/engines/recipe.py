@@ -28,6 +28,7 @@ class Copy:
     tests: str  # likewise the last words of its tests' files
     others: Sequence[str]  # likewise further files of its folder
     imports: Mapping[str, str]  # for a module, the suffix of the engine's module that has its public names now
+    defaults: Mapping[str, str | float]  # of its settings, as they were copied
     values: Mapping[str, Sequence[str]]  # for the templates: a module, and the pattern that finds the value there
 
 
