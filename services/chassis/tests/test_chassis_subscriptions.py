@@ -86,3 +86,12 @@ async def test_a_first_subscription_is_as_old_as_its_service_and_a_later_one_as_
     await database.close()
     assert loaded[Noted.type] > loaded[Lost.type] == both[Lost.type]
     assert await deploy(Noted, Lost) == loaded
+
+
+async def test_a_subscription_that_comes_with_the_first_record_begins_then_if_it_is_named_as_new(deployed, monkeypatch):
+    deploy, sql, settings = deployed
+    await asyncio.to_thread(upgrade, "maker", Database(settings))  # records no subscription
+    monkeypatch.setattr(sys.modules["maker.events"], "NEW_SUBSCRIPTIONS", (Lost,), raising=False)
+    both = await deploy(Noted, Lost)
+    assert both[Lost.type] > both[Noted.type] == await sql.fetchval("SELECT min(applied_at) FROM applied_migrations")
+    assert await deploy(Noted, Lost) == both

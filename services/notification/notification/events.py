@@ -74,3 +74,5 @@ CONTRACT = Contract(
         "payments": (PaymentRefunded, PaymentExternallyRefunded, PaymentRefundOwed, PaymentRefundSettled),
     },
 )
+# Release 1.5 did not subscribe to these, so their earlier events were never due here.
+NEW_SUBSCRIPTIONS = (PaymentExternallyRefunded,)

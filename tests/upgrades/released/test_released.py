@@ -20,6 +20,7 @@ from outside.release import Release
 from outside.shop import Shop
 from outside.waiting import eventually
 from quicksand.base.checkout import PYTHON
+from quicksand.clients.database import LATER_SUBSCRIPTIONS
 from quicksand.clients.tokens import Tokens
 from quicksand.dev.stacks import lock_stack
 from quicksand.runtimes.native import NativeStack, StackError, free_base, services
@@ -94,6 +95,8 @@ async def test_what_a_released_version_has_stored_opens_and_comes_to_its_end(
 
     for name, schema in schemas(own_stack).items():
         assert schema == new[name], name
+    if directory.name == "10":  # release 1.5
+        assert own_stack.sql(LATER_SUBSCRIPTIONS, "notifications").split("|")[0] == "payment.externally_refunded.v1"
     assert "replayed" in command(own_stack, "chassis", "parked", "replay", "payment")
     requests = json.loads((directory / "requests.json").read_text())
     shop = Shop(session, own_stack.url("edge"), Tokens.load(own_stack.name))

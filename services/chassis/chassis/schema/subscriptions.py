@@ -20,6 +20,7 @@ BEGIN = text("""
     SELECT type, coalesce((TABLE first), now()) FROM unnest(CAST(:types AS text[])) AS type ORDER BY type
     ON CONFLICT DO NOTHING
 """)
+NEW = text("INSERT INTO chassis_subscriptions SELECT unnest(CAST(:types AS text[])), now() ON CONFLICT DO NOTHING")
 END = text("DELETE FROM chassis_subscriptions WHERE type <> ALL(CAST(:types AS text[]))")
 SINCE = text("SELECT type, since FROM chassis_subscriptions")
 
@@ -29,9 +30,13 @@ class Subscribed(dict[str, datetime]):
 
 
 def record(connection: Connection, service: str) -> None:
-    """Begin the new subscriptions, and forget the ended ones. A rollout begins with this, in its migration job."""
+    """Begin the new subscriptions, and forget the ended ones. A rollout begins with this, in its migration job.
+
+    A database of release 1.5 does not say which ones the service had. All count as old, but for `NEW_SUBSCRIPTIONS`.
+    """
     events = importlib.util.find_spec(f"{service}.events") and importlib.import_module(f"{service}.events")
     if contract := getattr(events, "CONTRACT", None):
+        connection.execute(NEW, {"types": [each.type for each in getattr(events, "NEW_SUBSCRIPTIONS", ())]})
         for statement in (BEGIN, END):
             connection.execute(statement, {"types": [*contract.homes]})
 
