@@ -81,7 +81,7 @@ async def check_leftovers(snapshot: Snapshot) -> Result:
         for service, row in parked
         if not snapshot.is_explained(row)
     ]
-    result.blame("parked: needs an operator (python -m chassis parked list ..)", unexplained)
+    result.blame("parked: needs an operator (quicksand parked list SERVICE)", unexplained)
     for service, rows in (await snapshot.fetch(REJECTED_REPEATS, snapshot.since)).items():
         rejected = (row for row in rows if not snapshot.is_explained(row))
         names = [f"event {row['id']} of {PROJECT.subject} {row['subject']}: {row['reason']}" for row in rejected]
