@@ -33,7 +33,8 @@ class Paths:
             # Prefix a helper's facts, so that the same change counts as new again when a saga makes it.
             is_helper = isinstance(point.step, Act) and self.workload.is_helper(point.step.action)
             origin = "helper: " if is_helper else ""
-            facts.update(origin + fact for fact in point.facts if not is_empty and " ignores " not in fact)
+            changes = () if is_empty else (*point.facts, *point.updates)
+            facts.update(origin + fact for fact in changes if " ignores " not in fact)
             if len(own) == 1 and not point.is_idle:
                 self.parties.setdefault(own[0].action, set()).update(point.parties)
         if own and facts - self._facts:

@@ -31,6 +31,7 @@ class Point:
     resends: list[Resend]
     # The results of the step:
     facts: tuple[str, ...] = ()  # the changes that the step made, without saga labels and values
+    updates: tuple[str, ...] = ()  # names the step with each table in which it has replaced a value, such as a balance
     parties: frozenset[str] = frozenset()  # the services involved, plus `OUTSIDE` if an external system was called
     calls: int = 0  # the number of calls to external systems
     is_idle: bool = False
@@ -48,6 +49,9 @@ class Point:
         facts = [fact for fact in facts if not fact.endswith(" with")]
         if isinstance(self.step, Act):
             facts.append(f"{self.step.action} {entries[-1].fact}")
+        step = getattr(self.step, "action", "") or general(self.step)
+        updated = (note.fact for entry in entries for note in entry.notes if " → " in note.detail)
+        self.updates = tuple(f"{step} updates {general(fact)}" for fact in updated)
         self.facts, self.calls = tuple(facts), sum(entry.calls for entry in entries)
         self.is_idle = bool(entries) and all(entry.is_idle for entry in entries)
         self.parties = frozenset([*(entry.service for entry in entries), *([OUTSIDE] if self.calls else [])])
