@@ -147,12 +147,16 @@ async def test_a_pending_refund_is_counted_and_is_not_overdue(scene: Scene) -> N
     with harmed(scene.stack, "orders", "orders", where, expired), scene.check(order, "'infinity', NULL, NULL"):
         async with database.connect(scene.addresses) as databases:
             assert order not in await overdue.examine(databases.primary)
+    await scene.without_polls(order)  # a poll would take the damage for a failed refund, and repair it
     with simulator(scene.stack, "provider", "ledger.sqlite3") as db:
         db.execute("UPDATE charges SET status = 'captured' WHERE key = ?", (str(order),))
         report = await scene.report()
         db.execute("UPDATE charges SET status = 'refund_pending', refund_due = 1 WHERE key = ?", (str(order),))
     await asyncio.to_thread(scene.stack.kill, "provider")  # it ends the overdue refund when it starts
     await asyncio.to_thread(scene.stack.wait_ready, "provider")
+    scene.stack.sql(
+        f"UPDATE timers SET due_at = now(), next_attempt_at = now() WHERE aggregate_id = '{order}'", "payments"
+    )
     await scene.shop.payment_is(CUSTOMER, order, "refunded")
     assert red(report) == {3, 12}, "\n".join(report.lines)
 
