@@ -23,6 +23,9 @@ from quicksand.topology.management import Management
 from shop.history.client_record import read
 
 REST_SECONDS = 90.0
+# Where rest is required, the wait only guards against a hang. While the disk is slow, a backlog drains at one order a
+# second, because the simulators flush each call, and this stack's calls time out after 0.5 s.
+HANG_SECONDS = 600.0
 SKUS = tuple(f"ticket-{number}" for number in range(8))
 STOCKED = MANY = 1_000_000
 
@@ -105,7 +108,7 @@ class System:
 
     async def verified(self, *, explained: tuple[str, ...] = (), bounds: tuple[str, ...] = ()) -> Verdict:
         """The same, and it must be green."""
-        verdict = await self.verdict(explained=explained, bounds=bounds)
+        verdict = await self.verdict(wait_seconds=HANG_SECONDS, explained=explained, bounds=bounds)
         assert verdict.ok, f"verify is red\n{verdict}"
         return verdict
 
