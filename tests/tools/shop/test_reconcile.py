@@ -1,12 +1,14 @@
 """What is done about each way in which the outside world knows more than the databases."""
 
-from uuid import uuid4
+from uuid import UUID, uuid4, uuid5
 
 import pytest
 
+from order_ops.reconcile import witnesses
 from order_ops.reconcile.cases import compare
 from order_ops.reconcile.witnesses import Observed, Stored
 from quicksand.base.errors import StackError
+from quicksand.verify.spool import spooling
 
 ID = uuid4()
 CONFIRMED = Stored("confirmed", "me", frozenset({"mail"}))
@@ -54,3 +56,30 @@ def test_an_order_that_is_as_others_know_it_is_left_alone(heard: Observed, statu
 def test_nothing_is_paid_back_for_orders_that_were_deleted_and_not_restored() -> None:
     with pytest.raises(StackError, match="restore them first"):
         compare({ID: Observed(kept_cents=1250)}, {ID: CONFIRMED._replace(status="")})
+
+
+def observed_mails(*names: str) -> dict[UUID, Observed]:
+    """The records of a mail server that has an email about the order under each of these Message-IDs."""
+    mail = {"Subject": f"Your order {ID}", "To": ["me@shop.example"]}
+    page = [mail | {"ID": str(number), "MessageID": f"{name}@shop.example"} for number, name in enumerate(names)]
+    with spooling() as spool:
+        spool.add(witnesses._mails(page))
+        return {id_: one for observed in witnesses.slices(spool) for id_, one in observed.items()}
+
+
+@pytest.mark.parametrize("kind", ["order_confirmed", "part_refunded/700", "refund_owed/3/900", "refund_settled/3/900"])
+def test_an_email_of_any_kind_is_listed_if_a_restore_has_lost_or_repeated_it(kind: str) -> None:
+    name = str(uuid5(ID, kind))
+    recorded = {ID: CONFIRMED._replace(mails=frozenset({name}))}
+
+    (lost,) = compare(observed_mails(name), {ID: CONFIRMED})
+    (repeated,) = compare(observed_mails(name, name), recorded)
+
+    assert "an email that says otherwise" in lost.description
+    assert "an email twice" in repeated.description
+    assert compare(observed_mails(name), recorded) == []
+
+
+@pytest.mark.parametrize("name", ["1799458740.4711", str(uuid4()), ""])
+def test_an_email_of_another_sender_is_no_witness(name: str) -> None:
+    assert observed_mails(name) == {}

@@ -4,11 +4,12 @@ All but the databases' records are first copied to a spool, a temporary store on
 """
 
 import json
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
-from uuid import UUID, uuid5
+from uuid import UUID
 
 import aiohttp
 
@@ -22,7 +23,8 @@ from shop.invariants import outside
 from shop.invariants.mails import ORDER_ID
 
 SLICE_ROWS = 5_000
-KINDS = ("order_confirmed", "order_cancelled", "payment_refunded")
+# A version 5 UUID. It cannot be recomputed from the order alone, because some kinds of email have a key.
+NOTIFICATION_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")
 ORDERS = "SELECT id, customer, status FROM orders WHERE id = ANY($1)"
 # `aware` is true if the payment may have been charged. The currency XXX marks one that was cancelled before its charge.
 PAYMENTS = """
@@ -99,7 +101,7 @@ def _mails(page: list[outside.Document]) -> Iterator[Row]:
     """Yield a spool row for each email that the notification service sent about an order."""
     for mail in page:
         name, about = mail["MessageID"].partition("@")[0], ORDER_ID.search(mail["Subject"])
-        if about and any(name == str(uuid5(UUID(about[0]), kind)) for kind in KINDS):
+        if about and NOTIFICATION_ID.fullmatch(name):
             yield _row("mail", about[0], name, mail["ID"], next(iter(mail["To"]), ""))
 
 
