@@ -83,3 +83,19 @@ def test_an_email_of_any_kind_is_listed_if_a_restore_has_lost_or_repeated_it(kin
 @pytest.mark.parametrize("name", ["1799458740.4711", str(uuid4()), ""])
 def test_an_email_of_another_sender_is_no_witness(name: str) -> None:
     assert observed_mails(name) == {}
+
+
+@pytest.mark.parametrize(
+    ("recorded_cents", "lacking"), [(0, ["12.00 EUR"]), (1000, ["2.00 EUR"]), (1200, []), (1300, [])]
+)
+def test_a_partial_refund_by_hand_is_listed_if_the_payment_lacks_it(recorded_cents: int, lacking: list[str]) -> None:
+    """Without any email: a real mail server cannot be read."""
+    heard = Observed()
+    for kind, cents in (("capture", 2500), ("other_refund", 1000), ("other_refund", 200)):
+        heard.add_entry(kind, cents, "EUR")
+
+    cases = compare({ID: heard}, {ID: CONFIRMED._replace(external_cents=recorded_cents)})
+
+    for case, amount in zip(cases, lacking, strict=True):
+        assert f"lacks a refund by hand of {amount}" in case.description
+        assert not case.remedy

@@ -50,6 +50,9 @@ def _case(id_: str, observed: Observed, order: Stored | None) -> OrderCase | Non
         return OrderCase(id_, f"{status} again, although it was cancelled", "cancel", order.customer)
     if status != "cancelled" and observed.voided:  # by a lost cancellation, or by a person whose webhook was lost
         return OrderCase(id_, f"{status}, although its charge was voided or has gone back", "cancel")
+    if status == "confirmed" and observed.external_cents > order.external_cents:
+        part = format_amount(observed.external_cents - order.external_cents, observed.currency)
+        return OrderCase(id_, f"{whose}: its payment lacks a refund by hand of {part}, until the daily settlement", "")
     return _mailed(id_, observed, order)
 
 

@@ -31,7 +31,7 @@ PAYMENTS = """
     SELECT id, customer, status <> 'declined' AND currency <> 'XXX' AS aware, CASE WHEN starts_with(status, 'refund')
         THEN NOT to_jsonb(payments) @> '{"owed_cents": 0, "repaid_cents": 0}' AND to_jsonb(payments) ? 'owed_cents'
             OR to_jsonb(payments) @> '{"disputes": [{"status": "open"}]}'
-        END AS with_operator
+        END AS with_operator, coalesce(CAST(to_jsonb(payments) ->> 'external_cents' AS bigint), 0) AS external_cents
     FROM payments WHERE id = ANY($1)
 """
 NOTIFICATIONS = "SELECT id, order_id FROM notifications WHERE order_id = ANY($1)"
@@ -46,6 +46,7 @@ class Observed:
     refunded: bool = False
     voided: bool = False  # voided or refunded, so the provider would reject a charge
     charged_back: bool = False
+    external_cents: int = 0  # what staff have refunded in the provider's dashboard
     cancelled: bool = False  # a cancellation was acknowledged to the customer
     email: str = ""
     # By Message-ID: the mail server's ids of the email's copies.
@@ -54,6 +55,7 @@ class Observed:
     def add_entry(self, kind: str, cents: int, currency: str | None) -> None:
         """Apply a ledger entry."""
         self.kept_cents += {"capture": 1, "refund": -1, "other_refund": -1, "chargeback": -1}.get(kind, 0) * cents
+        self.external_cents += cents if kind == "other_refund" else 0
         self.charged_back |= kind == "chargeback"
         if self.charged_back:  # it may come on top of a refund
             self.kept_cents = max(0, self.kept_cents)
@@ -72,6 +74,7 @@ class Stored(NamedTuple):
     mails: frozenset[str]  # the Message-IDs of the order's emails, without the domain
     may_be_charged: bool = True  # whether the payment service has a payment that may have been charged
     with_operator: bool = False  # its refund has failed for good and is an operator's, or waits for a dispute
+    external_cents: int = 0  # the refunds in the provider's dashboard that the payment has recorded
 
 
 async def collect(spool: Spool, client: aiohttp.ClientSession, ledger: Pages, mailsink: str) -> None:
@@ -138,11 +141,17 @@ async def read_stored(node: Node, ids: list[UUID]) -> dict[UUID, Stored]:
     paid = await node["payment"].fetch(PAYMENTS, ids)
     aware, mails = {row["id"] for row in paid if row["aware"]}, defaultdict(set)
     owed = {row["id"] for row in paid if row["with_operator"]}
+    external = {row["id"]: row["external_cents"] for row in paid}
     for row in await node["notification"].fetch(NOTIFICATIONS, ids):
         mails[row["order_id"]].add(str(row["id"]))
     return {
         row["id"]: Stored(
-            row.get("status", ""), row["customer"], frozenset(mails[row["id"]]), row["id"] in aware, row["id"] in owed
+            row.get("status", ""),
+            row["customer"],
+            frozenset(mails[row["id"]]),
+            may_be_charged=row["id"] in aware,
+            with_operator=row["id"] in owed,
+            external_cents=external.get(row["id"], 0),
         )
         for row in (*paid, *await node["order"].fetch(ORDERS, ids))
     }
