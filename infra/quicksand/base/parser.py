@@ -10,6 +10,7 @@ lazy from difflib import get_close_matches
 from quicksand.base.checkout import located
 
 EXIT_CANNOT_RUN = 2  # the exit status of a usage error, or of a command that cannot run
+FORWARDED = "QUICKSAND_FORWARDED"  # set in the container `tools` if the user has typed the command on the host
 OPTION = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 
 

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from quicksand.base.checkout import PYTHON
 from quicksand.base.errors import StackError
-from quicksand.base.parser import EXIT_CANNOT_RUN, UsageError
+from quicksand.base.parser import EXIT_CANNOT_RUN, FORWARDED, UsageError
 
 PROGRAM, CONTAINER = "quicksand", "docker compose run --rm tools"
 # What to type on the host for the commands that cannot run in the container.
@@ -17,6 +17,11 @@ BESIDE_CONTAINER["explore"] = "docker compose run --rm --build explore-sagas"
 WITH_DOCKER = f"hint: for `quicksand COMMAND`, type `{CONTAINER} COMMAND`, or `docker compose up --wait`, `ps`, `logs`"
 BY_MAKE = "QUICKSAND_MAKE"  # the Makefile sets this variable
 FAILED = (1, EXIT_CANNOT_RUN)
+
+
+def for_container() -> str:
+    """Return a hint for a user with Docker alone. One whose `quicksand` has started the container needs none."""
+    return "" if os.environ.get(FORWARDED) else WITH_DOCKER
 
 
 def for_make() -> str:

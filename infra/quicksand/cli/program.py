@@ -74,7 +74,7 @@ def _run(arguments: Sequence[str], *, in_container: bool, install: bool) -> None
         raise StackError(f"'{command.name}' cannot be done from this container: on its host, use {instead}")
     guard.before(command.impact, rest)
     program = hints.CONTAINER if in_container else hints.PROGRAM
-    hint = hints.WITH_DOCKER if in_container else hints.for_make()
+    hint = hints.for_container() if in_container else hints.for_make()
     summary = f"usage: {program} {command.synopsis} [OPTION ..]\n\n{command.does}"
     try:
         with (

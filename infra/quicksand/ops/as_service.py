@@ -11,7 +11,7 @@ from chassis import cli
 from quicksand import runtimes
 from quicksand.base import own_servers, programs
 from quicksand.base.errors import StackError
-from quicksand.base.parser import Parser
+from quicksand.base.parser import FORWARDED, Parser
 from quicksand.base.services import ADDRESSES, SERVICES
 from quicksand.clients.command import sentences
 from quicksand.runtimes import compose, docker
@@ -37,8 +37,8 @@ def run_as(service: str, module: str, *command: str, more_variables: Callable[[]
         if os.environ.get("RUNTIME") == "remote":  # this process already runs in the container `tools`
             os.environ.update(more_variables() | _remote_variables(service))
         elif isinstance(stack := runtimes.running(), compose.ComposeStack):
-            argv = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY", "tools"]
-            sys.exit(docker.show(*argv, *typed, environment=stack.environment()))
+            argv = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY"]
+            sys.exit(docker.show(*argv, f"--env={FORWARDED}=1", "tools", *typed, environment=stack.environment()))
         elif isinstance(stack, KubernetesStack):
             sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *typed]))
         elif isinstance(stack, ContainerStack):  # Swarm has no container `tools`

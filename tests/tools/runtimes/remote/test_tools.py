@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+from unittest.mock import Mock
 
 import pytest
 
@@ -10,6 +11,9 @@ from quicksand.base.checkout import PYTHON
 from quicksand.clients.addresses import Addresses
 from quicksand.demo.stage import breakable_stack
 from quicksand.load.resources import ResourceSampler
+from quicksand.ops.as_service import run_as
+from quicksand.runtimes import docker
+from quicksand.runtimes.compose import ComposeStack
 from quicksand.runtimes.native import NativeStack
 from quicksand.stack import Stack as AnyStack
 from quicksand.stack import StackError
@@ -62,6 +66,21 @@ def test_a_failure_says_how_to_type_commands_with_docker_alone(words: str, sente
     assert done.returncode == 2
     assert sentence in failure
     assert hint.startswith("hint: for `quicksand COMMAND`, type `docker compose run --rm tools COMMAND`")
+
+
+def test_a_command_that_the_host_forwards_to_the_container_fails_without_that_hint(monkeypatch) -> None:
+    stack, argv = Mock(ComposeStack, image_set=Mock(options=())), []
+    monkeypatch.delenv("RUNTIME", raising=False)
+    monkeypatch.setattr(runtimes, "running", lambda: stack)
+    monkeypatch.setattr(docker, "show", lambda *words, **_: argv.extend(words))
+    with pytest.raises(SystemExit):
+        run_as("notification", "chassis", "backfill")
+    options = argv[: argv.index("tools")]
+    variables = dict(each.removeprefix("--env=").split("=") for each in options if each.startswith("--env="))
+
+    (failure,) = tools("verify", **variables).stderr.splitlines()
+
+    assert "needs EDGE_URL" in failure
 
 
 def test_a_stack_is_looked_at_by_its_addresses(stack: NativeStack) -> None:
