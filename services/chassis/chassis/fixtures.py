@@ -117,6 +117,7 @@ async def _rolled_back(database: Database) -> AsyncIterator[Transaction]:
         without_commits(database) if UndoCommits in database.shared else nullcontext(database) as inner,
         inner.transaction("test", serializable=False) as transaction,
     ):
+        transaction.knows_cause = False
         yield transaction
         await transaction.rollback()
 

@@ -12,6 +12,7 @@ from chassis.data import Aggregate, Base, Cause, uuid7
 from chassis.data.group import Group
 from chassis.data.orm import plain
 from chassis.data.partitions import Partitioner
+from chassis.fixtures import _rolled_back
 from chassis.messaging import Consumer, Partitions, emit, emitted
 from chassis.messaging.consuming.processing import Processor
 from chassis.messaging.partitions.partitioning import by_content
@@ -238,3 +239,13 @@ async def test_a_strategy_that_groups_by_a_key_rejects_a_row_without_one(databas
 
 def test_the_default_keeps_a_model_in_bulk_writes():
     assert plain.is_plain(Leg)
+
+
+async def test_a_test_may_call_a_handler_that_creates_a_child_of_another_services_subject(database):
+    async with _rolled_back(database) as transaction:
+        assert transaction.create(Postcard(id=hashed_to(1), about=hashed_to(3))).partition == 3
+        with pytest.raises(LookupError):
+            transaction.create(Leg(id=uuid7(), trip_id=uuid7()))
+        transaction.cause = Cause(uuid7(), uuid7(), subject=uuid7())  # as `deliver` does
+        with pytest.raises(LookupError):
+            transaction.create(Postcard(id=uuid7(), about=uuid7()))

@@ -61,8 +61,10 @@ def test_upgrade_names_both_copies(version, said):
 def test_it_passes_its_tests_and_its_demo(old):
     for file in old.directory.glob("services/*/tests/test_*_transitions.py"):  # as the changelog's table of names says
         file.write_text(re.sub(r"(?<![\w.])settle(?=[(,])", "apply_outcome", file.read_text()))
-    assert re.search(r"\b\d+ passed", old.types("test"))
-    shell(old).types("git restore services")  # a copy is moved only if it is committed
+    try:
+        assert re.search(r"\b\d+ passed", old.types("test"))
+    finally:
+        shell(old).types("git restore services")  # a copy is moved only if it is committed
     operator = old.having(*old.program, RUNTIME="native", BASE_PORT=str(free_base()))
     try:
         assert HOLDS in operator.types("demo")

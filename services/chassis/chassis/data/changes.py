@@ -85,6 +85,7 @@ class Changes(ABC):
 
     closed = False
     turn = 0  # changes with each handler and each commit, because several of them may share this object
+    knows_cause = True  # false in a test that may call a handler itself, and not with its event
     is_replay = False
     """Whether a backfill is rerunning the handler to rebuild data. Events, effects and timers are then discarded."""
 
@@ -196,7 +197,8 @@ class Changes(ABC):
         cause, subject = self.cause, row.subject if isinstance(row.subject, UUID) else row.id
         if (stored := self.partition_of(subject, row)) is not None:
             return stored
-        if subject != row.id and (subject != cause.subject or parent_of(row)):
+        is_foreign = subject != cause.subject and (self.knows_cause or cause.subject)
+        if subject != row.id and (is_foreign or parent_of(row)):
             raise LookupError(
                 f"a new {type(row).__name__} must have the partition of its subject {subject}: first get that row with"
                 " `locked` or create it, or pass `partition=`"
