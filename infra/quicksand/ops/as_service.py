@@ -40,7 +40,8 @@ def run_as(service: str, module: str, *command: str, more_variables: Callable[[]
             argv = ["compose", *stack.image_set.options, "run", "--rm", "--no-deps", "--no-TTY"]
             sys.exit(docker.show(*argv, f"--env={FORWARDED}=1", "tools", *typed, environment=stack.environment()))
         elif isinstance(stack, KubernetesStack):
-            sys.exit(one_off.run(stack.cluster, "tools", ["python", "-m", "quicksand.cli.container", *typed]))
+            argv = ["env", f"{FORWARDED}=1", "python", "-m", "quicksand.cli.container"]
+            sys.exit(one_off.run(stack.cluster, "tools", [*argv, *typed]))
         elif isinstance(stack, ContainerStack):  # Swarm has no container `tools`
             more = more_variables()
             argv = _exec(stack, service, *(f"--env={name}" for name in more))
