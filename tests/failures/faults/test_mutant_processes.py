@@ -19,6 +19,7 @@ PAID, DECLINED = {"tok_ok": 1}, {"tok_declined": 1}
 EVENTS = "SELECT type || ' ' || id || ' of order ' || subject FROM outbox WHERE type = $1 AND shard = $2"
 REPEATED = "SELECT count(*) FROM effects WHERE attempt - untried > 1 AND done_at < created_at + interval '1 s'"
 RECEIVED = "SELECT count(*) FROM inbox WHERE id = ANY($1)"
+MARKER_IS_KNOWN = "INSERT INTO chassis_recovery DEFAULT VALUES ON CONFLICT DO NOTHING"  # `reset` has deleted that row
 UNPUBLISHED = "SELECT count(*) FROM outbox WHERE published_at IS NULL"
 
 
@@ -40,6 +41,7 @@ def names_orders(names: list[str], orders: set[UUID]) -> bool:
 
 async def test_an_unbound_queue_is_named_with_every_event_that_did_not_reach_it(system: System) -> None:
     key = f"{QUEUE}.order.cancelled.v1"
+    system.stack.sql(MARKER_IS_KNOWN, "orders")
     system.broker.delete("bindings", "orders", "e", "events", "q", f"notification.{QUEUE}", key)
     try:
         await system.placed(ORDERS, tokens=DECLINED)

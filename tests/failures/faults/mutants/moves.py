@@ -5,8 +5,11 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
+from sqlalchemy import inspect
+
 import order.events as order
 import quicksand_payment.core.inputs as payment
+from chassis.data.changes import APPLIED
 from chassis.data.transitions import Table
 from chassis.engines import modules
 from faults.mutants.mutant import Mutant, Scenario
@@ -122,6 +125,7 @@ def _staying(service: str, move: Callable[..., bool]) -> Callable[..., bool]:
             return move(row, event, session)
         if isinstance(event, payment.ChargeRequested):
             row.kind = event.kind  # so that the handler takes the request for a duplicate
+            inspect(row).info[APPLIED] = True  # as `apply` does, so that the chassis accepts the unsaved draft
         return False
 
     return moved
