@@ -1,9 +1,11 @@
 """Every command declares its impact, and the dispatcher guards production by it."""
 
+import os
 import sys
 import tomllib
 from contextlib import nullcontext
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 
@@ -37,7 +39,8 @@ def runs(monkeypatch):
             program.main(in_container=in_container)
         return end.value.code == 0
 
-    return run
+    with patch.dict(os.environ):  # a command sets variables such as RUNTIME, which would reach later tests
+        yield run
 
 
 @pytest.mark.parametrize("file", [commands.TABLE, commands.PROJECT_TABLE])
