@@ -5,21 +5,22 @@
 Performance:
   Maximum throughput:
     - command: quicksand bench --rounds 3 --orders 3600
-      hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "4e1eed0"
+      hardware: two cores of a shared AMD EPYC
+      commit: "36bdce2"
       results: |
-        A closed loop of 64 concurrent orders, from the first POST to the last email. Medians of the rounds, with the range:
+        A closed loop of 64 concurrent orders, from the first POST to the last email. Medians of the rounds, with the range.
+        This virtual machine is slow, and its speed varies, so compare the ratios.
 
         | | orders/s | Quicksand relative to it, per round |
         |---|---:|---:|
-        | Quicksand | 332 (311–355) | |
-        | [minimal saga](../minimal/README.md) | 103 (101–104) | 3.2 (3.1–3.5) |
-        | [baseline](../concepts/alternatives.md#dual-write), with a dual write | 135 (132–150) | 2.5 (2.1–2.7) |
-        | the same SQL alone | 615 (594–623) | 0.53 (0.52–0.58) |
+        | Quicksand | 116 (112–122) | |
+        | [minimal saga](../minimal/README.md) | 32 (32–33) | 3.7 (3.4–3.9) |
+        | [baseline](../concepts/alternatives.md#dual-write), with a dual write | 40 (38–44) | 2.8 (2.7–3.2) |
+        | the same SQL alone | 201 (164–544) | 0.56 (0.21–0.74) |
   Latency:
     - command: quicksand bench --rounds 3 --orders 3600 --chart docs/latency.svg
-      hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "4e1eed0"
+      hardware: two cores of a shared AMD EPYC
+      commit: "36bdce2"
       results: |
         ![Latency against throughput, for the POST and for the whole saga](../latency.svg)
 
@@ -28,32 +29,16 @@ Performance:
 
         | orders/s | | orders | POST p50 | POST p99 | POST to email p50 | POST to email p99 |
         |---:|---|---:|---:|---:|---:|---:|
-        | 2 | Quicksand | 120 | 7 (7–8) | 16 (12–34) | 34 (31–36) | 56 (49–71) |
-        | | minimal saga | 120 | 7 (7–7) | 10 (10–15) | 33 (31–34) | 41 (40–51) |
-        | | baseline | 120 | 8 (7–8) | 12 (11–21) | 23 (21–23) | 28 (27–40) |
-        | 20 | Quicksand | 900 | 7 (6–7) | 28 (18–39) | 37 (33–38) | 71 (53–79) |
-        | | minimal saga | 900 | 6 (5–7) | 14 (11–18) | 33 (28–37) | 77 (67–160) |
-        | | baseline | 900 | 7 (7–7) | 12 (11–14) | 22 (21–22) | 35 (32–38) |
-        | 50 | Quicksand | 900 | 12 (8–23) | 49 (41–71) | 51 (39–71) | 111 (91–134) |
-        | | minimal saga | 900 | 9 (7–11) | 27 (24–60) | 54 (43–61) | 119 (99–249) |
-        | | baseline | 900 | 7 (7–8) | 20 (18–29) | 25 (23–25) | 55 (53–62) |
-        | 100 | Quicksand | 1,200 | 27 (26–40) | 70 (61–92) | 75 (72–113) | 138 (130–214) |
-        | | minimal saga | 1,200 | 37 (32–51) | 130 (101–185) | 353 (284–810) | 499 (466–1040) |
-        | | baseline | 1,200 | 12 (10–13) | 51 (49–53) | 42 (36–45) | 152 (126–153) |
-        | 200 | Quicksand | 2,400 | 46 (44–59) | 105 (91–129) | 137 (136–187) | 260 (217–344) |
+        | 2 | Quicksand | 120 | 15 (14–16) | 35 (27–40) | 74 (71–78) | 143 (105–168) |
+        | | minimal saga | 120 | 15 (15–15) | 29 (24–32) | 67 (66–69) | 129 (85–146) |
+        | | baseline | 120 | 15 (15–17) | 55 (31–57) | 44 (44–48) | 94 (70–109) |
+        | 20 | Quicksand | 900 | 53 (36–59) | 166 (142–223) | 159 (129–191) | 322 (310–368) |
+        | | minimal saga | 900 | 27 (24–31) | 105 (90–119) | 153 (134–156) | 417 (376–457) |
+        | | baseline | 900 | 19 (9–22) | 50 (22–79) | 56 (29–68) | 118 (56–162) |
+        | 50 | Quicksand | 900 | 104 (97–111) | 288 (247–308) | 276 (272–327) | 533 (525–563) |
+        | 100 | Quicksand | 1,200 | 220 (209–237) | 454 (453–602) | 1,086 (896–1,155) | 1,379 (1,283–1,533) |
 
-        On an idle stack, a cancellation takes 34 ms until its last email, as the median of ten.
-    - command: quicksand bench --no-edge --rounds 3 --orders 1800 --rates 20
-      hardware: two cores of an AMD EPYC
-      commit: "48e6cf4"
-      results: |
-        Without the edge, at 20 orders/s. This host is about half as fast: the same SQL alone reaches 346 orders/s.
-
-        | | POST to email p50 | POST to email p99 |
-        |---|---:|---:|
-        | Quicksand | 202 (174–209) | 386 (385–425) |
-        | minimal saga | 199 (188–232) | 719 (631–800) |
-        | baseline | 68 (64–71) | 187 (167–191) |
+        On an idle stack, a cancellation takes 119 ms until its last email, as the median of ten.
   Batching:
     - command: quicksand bench --rates 5 10 20 50 100 --disk-delay 10
       hardware: two cores of an AMD EPYC
@@ -78,20 +63,20 @@ Performance:
         exists only on Linux, and the host's CPU pressure and the event loop's lag made a saga slower at 100 orders/s.
   CPU time per order:
     - command: quicksand bench --rounds 3 --orders 3600
-      hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "4e1eed0"
+      hardware: two cores of a shared AMD EPYC
+      commit: "36bdce2"
       results: |
         Milliseconds at saturation, with full batches and no browsing:
 
         | | Quicksand | minimal saga | baseline |
         |---|---:|---:|---:|
-        | order service | 1.4 | 5.2 | 4.0 |
-        | payment service | 0.9 | 3.0 | 1.9 |
-        | notification service | 1.0 | 2.8 | 1.8 |
-        | Postgres, both nodes | 1.0 | 2.7 | 2.5 |
-        | RabbitMQ | 0.2 | 1.1 | 1.1 |
-        | provider, mail server, edge, generator, the rest | 1.1 | 2.0 | 1.8 |
-        | all | 5.5 | 17.0 | 13.0 |
+        | order service | 3.7 | 15.3 | 13.3 |
+        | payment service | 2.9 | 9.8 | 6.7 |
+        | notification service | 2.6 | 8.2 | 5.3 |
+        | Postgres, both nodes | 2.9 | 8.6 | 7.1 |
+        | RabbitMQ | 0.9 | 4.5 | 4.6 |
+        | provider, mail server, edge, generator, the rest | 2.8 | 6.4 | 5.9 |
+        | all | 15.9 | 52.8 | 42.7 |
   Postgres at low load:
     - command: quicksand bench --rates 20
       hardware: two cores of an AMD EPYC
@@ -122,8 +107,8 @@ Performance:
         Postgres needs about 5 % less, and with `wal_sync_method = open_datasync` about 2 % less.
   One handler:
     - command: quicksand bench handlers
-      hardware: two cores of a 2.45 GHz AMD EPYC
-      commit: "4e1eed0"
+      hardware: two cores of a shared AMD EPYC
+      commit: "36bdce2"
       results: |
         One process drains a backlog of 3,000 messages. For each event it locks one of 1,000 wallets, debits it, sets its `updated_at`, and writes a
         child row, an inbox row and an outbox row. All consumers keep each partition in order, acknowledge after a
@@ -131,10 +116,10 @@ Performance:
 
         | consumer | its transactions | events/s | relative to plain, with the range |
         |---|---|---:|---:|
-        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 2,269 | 5.59 (5.42 to 5.64) |
-        | chassis, SQLAlchemy session | one for each event | 261 | 0.63 (0.63 to 0.65) |
-        | the same with `concurrency=4` | one for each event; the four partitions run concurrently | 365 | 0.90 (0.89 to 0.91) |
-        | plain consumer: aio-pika and SQLAlchemy | the same | 406 | 1 |
+        | chassis, `Changes` only | up to 100 events each, with set-wise statements | 1,127 | 5.42 (4.92 to 8.46) |
+        | chassis, SQLAlchemy session | one for each event | 91 | 0.44 (0.40 to 0.94) |
+        | the same with `concurrency=4` | one for each event; the four partitions run concurrently | 204 | 0.98 (0.62 to 1.35) |
+        | plain consumer: aio-pika and SQLAlchemy | the same | 210 | 1 |
   Live verification:
     - command: .venv/bin/pytest -s tests/tools/verify/test_under_load.py -k million
       hardware: two cores of a 2.0 GHz Intel Xeon
@@ -202,11 +187,10 @@ Resources:
         | | | **sum** | **1,503** |
   Startup time:
     - command: quicksand up --runtime native
-      hardware: two cores of an AMD EPYC
-      commit: "48e6cf4"
+      hardware: two cores of a shared AMD EPYC
+      commit: "36bdce2"
       results: |
-        With all packages installed, the first start takes 30 s, and a later one 23 s, on the slower host of
-        [the latency without the edge](#latency).
+        With all packages installed, the first start takes 30 s, and a later one 29 s.
     - command: docker compose up --wait
       hardware: two cores of a 2.0 GHz Intel Xeon
       commit: "bb6dd1c"
@@ -216,19 +200,19 @@ Resources:
 Alternatives:
   Dual write:
     - command: quicksand contrast
-      hardware: two cores of an AMD EPYC
-      commit: "48e6cf4"
+      hardware: two cores of a shared AMD EPYC
+      commit: "36bdce2"
       results: |
-        1,600 orders, while order, payment and the broker are killed. Other tests ran on the host.
+        1,600 orders, while order, payment and the broker are killed.
 
         | | Quicksand | [minimal saga](../minimal/README.md) | dual write |
         |---|---:|---:|---:|
-        | orders accepted | 1,588 | 1,461 | 1,525 |
-        | neither confirmed nor cancelled | 0 | 0 | 558 |
-        | paid, but not confirmed | 0 | 0 | 41 |
+        | orders accepted | 1,590 | 1,531 | 1,533 |
+        | neither confirmed nor cancelled | 0 | 0 | 633 |
+        | paid, but not confirmed | 0 | 0 | 44 |
         | charged twice | 0 | 0 | 4 |
         | units oversold | 0 | 0 | 0 |
-        | finished without an email | 0 | 0 | 83 |
+        | finished without an email | 0 | 0 | 4 |
         | duplicate emails | 0 | 0 | 1 |
 
 Tools:
