@@ -252,15 +252,15 @@ Tools:
         Without options, `explore` searches for 60 s. Most of that time goes into the services' own transactions.
   Explore:
     - command: pytest -s tests/projects/explore
-      hardware: two cores of an AMD EPYC
-      commit: "6895569"
+      hardware: two cores of a shared AMD EPYC
+      commit: "5679409"
       results: |
         | | starter | delivery (four services) | shop |
         |---|---:|---:|---:|
-        | paths; single faults | 3; 67 | 11; 776 | 17; 1,686 |
-        | CPU time of all single faults, with the start and Postgres | 3 s | 43 s | 156 s |
-        | CPU time of 300 further histories | 16 s | 37 s | 71 s |
-        | memory at the end | 161 MB | 201 MB | 293 MB |
+        | paths; single faults | 3; 67 | 14; 953 | 18; 2,003 |
+        | CPU time of all single faults, with the start and Postgres | 13 s | 160 s | 847 s |
+        | CPU time of 300 further histories | 49 s | 96 s | 217 s |
+        | memory at the end | 182 MB | 208 MB | 276 MB |
 
         Other tests ran on the host. A model wrote 28 bugs without seeing the search. With `--further 150`, it finds the starter's
-        five and the shop's seven. In a blind run, it found 15 of the delivery's 16.
+        five and the shop's seven. It finds the delivery's 16, too; in a blind run, it found 15 of them.
