@@ -87,6 +87,8 @@ def _port(clone: Path) -> None:
         for old, new in RENAMED.items():
             text = re.sub(rf"\b{re.escape(old)}\b", new, text)
         file.write_text(text)
+    for readme in service.glob("README.md"):
+        readme.write_text(readme.read_text().replace("docs/your-own-service.md", "docs/how-to/services.md"))
 
 
 def _page(clone: Path, *names: str) -> Path:
