@@ -21,7 +21,7 @@ from quicksand.base.ports import free_base
 from repo_tools.release.images import version
 
 STACK = f"{NAME}-installed"
-LEFT_OUT = re.compile(r"\.\w+/|tests/|conftest|Makefile|CONTRIBUTING|SECURITY|infra/launcher")
+LEFT_OUT = re.compile(r"\.\w+/|tests/|conftest|Makefile|CONTRIBUTING|SECURITY|\.python-v|infra/(launcher|repo_tools)")
 PRETEND = "import os; os.environ.get('AS_ON_WINDOWS') and __import__('as_on_windows').pretend()\n"
 DRILLS = (pytest.param("", id="without_faults"), pytest.param("provider-down", marks=pytest.mark.long))
 
