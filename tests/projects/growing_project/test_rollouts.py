@@ -29,7 +29,7 @@ async def confirmed(event, transaction):
 """
 LATE = """
 import sys, time
-if "serve" in sys.argv:
+if "serve" in sys.argv or sys.argv[0].endswith("slot/__main__.py"):  # natively, or in a container
     time.sleep(15)
 """
 
