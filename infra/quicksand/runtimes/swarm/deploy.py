@@ -98,4 +98,5 @@ def named(stack: str, key: str, place: str, places: Mapping[str, str]) -> Row:
 
 def name_of(stack: str, key: str, content: bytes) -> str:
     """Return the name in Swarm for a config or secret of the stack file that has this content."""
-    return f"{stack}_{hashlib.sha256(content).hexdigest()[:12]}_{key}"[:NAME_LENGTH]
+    name = f"{stack}_{hashlib.sha256(content).hexdigest()[:12]}_{key}"
+    return name[:NAME_LENGTH].rstrip("._-")  # Swarm wants a letter or a digit at the end

@@ -1,5 +1,6 @@
 """Configs and secrets are named after what they hold: a change is a new one, and no change is none."""
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -185,3 +186,9 @@ def test_networks_that_are_there_stay_as_they_are(
             encryption.networks_are_encrypted("shop", ask, wanted=wanted)
     else:
         assert encryption.networks_are_encrypted("shop", ask, wanted=wanted) is (wanted or bool(options))
+
+
+@pytest.mark.parametrize("length", range(1, 31))
+def test_swarm_accepts_each_name_wherever_it_is_cut(length):
+    names = [name_of("s" * length, key, b"") for key in (*STACK["configs"], *STACK["secrets"])]
+    assert [name for name in names if not re.fullmatch(r"[a-zA-Z0-9][\w.-]{0,62}[a-zA-Z0-9]", name)] == []
