@@ -63,6 +63,23 @@ erasures = ErasureParticipant(consumer, subjects=[Fare.id], {arguments})
 async def add(event, changes):
     changes.create(Fare(id=event.subject, partition=0)).{name} = getattr(event, "contact", event).{name}
 """
+DRIVERS = """
+class Booked(Event, type="ride.booked.v1"):
+    phone: str
+
+class Fare(Aggregate):
+    __tablename__ = "fares"
+    driver: Mapped[str]
+
+EVENTS = {"rides": (Booked, ErasureRequested)}
+consumer = Consumer(Contract("fare", "fares", (erasure_report("fare"),), EVENTS, owners={"rides": "ride"}), Fare)
+erasures = ErasureParticipant(consumer, users=[Fare.driver])
+
+@consumer.on(Booked)
+async def assign(event, changes):
+    fare = await changes.locked(Fare, event.subject) or changes.create(Fare(id=event.subject, partition=0))
+    fare.driver = event.phone
+"""
 RECEIPTS = """
 from chassis.data import uuid7
 
@@ -290,6 +307,22 @@ async def test_it_waits_for_a_row_that_has_passed_to_another_user(sites, change)
     await sites[0].sql.execute(reason.partition("then run ")[2])
     assert (await resume(erasure.id, *sites)).status == "complete"
     assert await places(sites, "new") >= {"rides"}
+
+
+async def test_each_user_is_recorded_if_one_batch_passes_a_row_on_twice(sites):
+    ride, fare = Project().code()[0], module_of(DRIVERS)
+    for site, module in zip(sites, (ride, fare), strict=True):
+        await site.install(module)
+    await track(sites)
+    async with sites[0].database.transaction("test") as transaction:
+        row = transaction.create(ride.Ride(id=uuid7(), partition=0, rider="ann"))
+        for driver in ("cem", "dan", "eva"):
+            ride.emit(transaction, row, ride.Booked(subject=row.id, phone=driver))
+
+    await deliver(*sites)
+
+    assert await sites[1].sql.fetchval("SELECT count(DISTINCT xmin::text) FROM inbox") == 1, "it must be one batch"
+    assert await sites[1].sql.fetchval("SELECT array_agg(link ORDER BY link) FROM chassis_deleted") == ["cem", "dan"]
 
 
 async def test_the_triggers_ignore_other_changes_and_let_a_migration_change_the_column(sites):
