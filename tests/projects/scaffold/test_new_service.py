@@ -206,7 +206,9 @@ def test_it_is_made_like_the_real_ones(copy: Path) -> None:
     assert [*dependencies(made), "stripe"] == dependencies(real)
     of_the_page = {example.file.removeprefix("shipping/") for example in examples.of_page() if example.is_new}
     assert names(made) - names(real) - of_the_page == {"client.py", ".copier-answers.yml"}
-    assert parts(made) == [part for part in parts(real) if part in parts(made)]
+    own = parts(made / "shipping/app.py")
+    assert own
+    assert own == [part for part in parts(real / "quicksand_payment/engine.py") if part in own]
     assert comments(made) == comments(real)
 
 
@@ -215,17 +217,17 @@ def dependencies(service: Path) -> list[str]:
 
 
 def names(service: Path) -> set[str]:
-    """Its files, without its own name and its tests."""
+    """Its files and those of its engine, without the package's name and the tests."""
     files = (path.relative_to(service) for path in service.rglob("*") if path.is_file() and "tests" not in path.parts)
-    return {str(path).replace(f"{service.name}/", "") for path in files}
+    return {re.sub(rf"^(quicksand_)?{service.name}/(core/)?", "", str(path)) for path in files}
 
 
-def parts(service: Path) -> list[str]:
-    """What `app.py` puts together."""
-    return re.findall(r"^    ([A-Z]\w+)\(", (service / service.name / "app.py").read_text(), re.MULTILINE)
+def parts(module: Path) -> list[str]:
+    """What it puts together."""
+    return re.findall(r"^ +([A-Z]\w+)\(", module.read_text(), re.MULTILINE)
 
 
 def comments(service: Path) -> list[str]:
     """What its declaration says about the fields, in the words for every service."""
     text = (service / "service.toml").read_text().replace(service.name, "..").partition("[environment]")[0]
-    return re.findall(r"^(?!test_with_roles).*?# (.*)", text, re.MULTILINE)  # the shop does not set that field
+    return re.findall(r"^(?!test_with_roles|engine).*?# (.*)", text, re.MULTILINE)  # only one of them has each field
