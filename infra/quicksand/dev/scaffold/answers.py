@@ -18,6 +18,7 @@ from quicksand.base.ports import OFFSETS
 from quicksand.base.services import DECLARED, ROOM, SERVICES
 from quicksand.base.services.names import RESERVED_DATABASES, conflict, is_edge_path
 from quicksand.dev.scaffold.plurals import forms
+from quicksand.dev.scaffold.trial import is_only_caches
 from quicksand.topology.contracts import load
 
 NAME = re.compile(r"[a-z][a-z0-9]{1,19}")
@@ -90,7 +91,7 @@ class Answers:
 def check_service_name(name: str) -> None:
     if not NAME.fullmatch(name) or iskeyword(name):
         raise StackError(f"'{name}' cannot be a service's name: write small letters and digits, as in shipping")
-    if (CHECKOUT / "services" / name).exists():
+    if (folder := CHECKOUT / "services" / name).exists() and not is_only_caches(folder):
         raise StackError(f"services/{name} is there already: choose another name, or remove it first")
     if name in _components():
         raise StackError(f"a component of the stack is called {name} already: choose another name")

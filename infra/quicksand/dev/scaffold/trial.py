@@ -17,6 +17,7 @@ from quicksand.base.errors import StackError
 from quicksand.contracts import committed
 
 LEFT_OUT = (".git", ".venv", ".*_cache", ".hypothesis", "__pycache__", ".stacks.json", ".compose", ".reports", ".site")
+FIRST_LINES = (rules.HEADING, "error: ")  # how the messages of several lines begin: the contracts' and uv's
 
 Changes = Mapping[Path, bytes | None]  # the new content by path in the checkout; `None` deletes the file
 
@@ -39,6 +40,9 @@ class Trial:
             root = Path(directory) / "quicksand"
             # Keep the bytecode, or each program in the copy would compile the tools and the chassis again.
             shutil.copytree(CHECKOUT, root, ignore=lambda *found: left_out(*found) - {"__pycache__"}, symlinks=True)
+            # Another branch's service leaves its bytecode. Outside a git repository, uv takes that for a broken member.
+            for folder in filter(is_only_caches, root.glob("services/*")):
+                shutil.rmtree(folder)
             (root / ".venv").symlink_to(CHECKOUT / ".venv")
             yield cls(root, _hashes(root))
 
@@ -54,7 +58,7 @@ class Trial:
         done = programs.run(command, cwd=self.root, env=environment, check=False)
         if done.returncode:
             lines = (done.stderr.strip() or done.stdout.strip() or f"exit status {done.returncode}").splitlines()
-            first = next((index for index, line in enumerate(lines) if line.startswith(rules.HEADING)), -1)
+            first = next((index for index, line in enumerate(lines) if line.startswith(FIRST_LINES)), -1)
             message = "\n".join(lines[first:])
             raise StackError(message.replace(f"{self.root.resolve()}/", "").replace(f"{self.root}/", ""))
 
@@ -93,6 +97,11 @@ def files(root: Path) -> dict[str, Path]:
         paths = [Path(directory, name) for name in names if name not in ignored]
         found |= {str(path.relative_to(root)): path for path in paths if path.is_file()}
     return found
+
+
+def is_only_caches(path: Path) -> bool:
+    """Whether this is a folder, and not a link to one, that has nothing but caches and run-time output."""
+    return path.is_dir(follow_symlinks=False) and not files(path)
 
 
 def apply(changes: Changes) -> None:

@@ -1,11 +1,12 @@
 """`new-service` and `remove-service` change only what they mean to, and lose none of the user's work."""
 
 import subprocess
+import sys
 
 import pytest
 
 from quicksand.base.errors import StackError
-from quicksand.dev.scaffold import commands, trial
+from quicksand.dev.scaffold import answers, commands, trial
 from quicksand.dev.scaffold.trial import Trial
 
 
@@ -47,6 +48,26 @@ def test_only_the_reports_of_runs_are_left_out(project):
         (copy.root / "services" / "runs").mkdir()
         (copy.root / "services" / "runs" / "app.py").write_text("code")
         assert copy.changes() == {project / "services" / "runs" / "app.py": b"code"}
+
+
+def test_the_bytecode_of_another_branchs_service_is_no_service(project, monkeypatch):
+    monkeypatch.setattr(answers, "CHECKOUT", project)
+    for name in ("desk", "room"):
+        (cache := project / "services" / name / name / "__pycache__").mkdir(parents=True)
+        (cache / "app.pyc").touch()
+    answers.check_service_name("room")
+    with Trial.begin() as copy:
+        assert [file.relative_to(copy.root).parts[1] for file in copy.root.rglob("*.pyc")] == ["desk"]
+        assert not (copy.root / "services" / "room").exists()
+
+
+def test_a_failure_of_uv_is_shown_with_its_cause(project, monkeypatch):
+    (project / ".venv").symlink_to(sys.prefix)
+    for name in ("PACKAGE", "CHASSIS"):
+        monkeypatch.setattr(trial, name, project / "kit" / name)
+    message = "error: No solution found\n  cause: there is no idna 99\nthe libraries cannot be locked"
+    with Trial.begin() as copy, pytest.raises(StackError, match=f"^{message}$"):
+        copy.python("-c", "import sys; sys.exit(sys.argv[1])", f"generating\n{message}")
 
 
 @pytest.mark.parametrize("repository", [".", "..", None])
