@@ -16,8 +16,10 @@ import stripe
 from gateways.account import HOLD_SECONDS, MINIMUM
 from gateways.subject import DEPOSIT, PRICE, Subject
 from quicksand.system.system import started
-from quicksand_payment.core import holds
+from quicksand_payment.core import decision
+from quicksand_payment.core.calls import CaptureHold
 from quicksand_payment.gateways import stripe as stripe_gateway
+from quicksand_payment.gateways.interface import Charge
 from quicksand_payment.models import Payment
 
 STEPS = 9
@@ -155,11 +157,16 @@ async def test_at_rest_the_hold_has_ended_as_the_account_says(subject, seed):
     await check_history(subject, seed)
 
 
+def without_early_captures(payment, records, cause, *rest, calls=decision._calls):
+    found = calls(payment, records, cause, *rest)
+    return [call for call in found if not (isinstance(cause, Charge) and isinstance(call.effect, CaptureHold))]
+
+
 FAULTS = {
-    "an early capture is forgotten": (holds, "next_call", lambda *_: None),
+    "an early capture is forgotten": (decision, "_calls", without_early_captures),
     "a capture in part counts in full": (stripe_gateway, "_taken", lambda move: move.amount),
     "an expiry needs its webhook": (Payment, "is_polled", property(lambda payment: bool(payment.waiting_for))),
-    "a capture after the hold's end gets no event": (holds, "UNCAPTURED", ()),
+    "a capture after the hold's end gets no event": (decision, "UNCAPTURED", ()),
 }
 
 
