@@ -22,6 +22,7 @@ from tools.verify.world import simulator
 MOST = 1_000_000
 AT_A_TIME = 20_000
 KEY = "the-key"
+TEMPLATES = Templates(emails.catalog)
 EVENTS = {"outbox": "subject", "inbox": "subject", "effects": "subject"}
 TABLES = {  # by database: its tables, each with the column that has the order
     "orders": {"orders": "id", "idempotency": "command_id", **EVENTS},
@@ -200,5 +201,5 @@ def _earlier(id_: UUID) -> str:
 def _source(subject: str) -> bytes:
     """The confirmation that has this subject."""
     order = UUID(subject.split()[2])
-    facts = {"order_id": order, "amount_cents": 1250, "currency": "EUR", "templates": Templates(emails.catalog)}
+    facts = {"order_id": order, "amount_cents": 1250, "currency": "EUR", "templates": TEMPLATES}
     return compose(uuid5(order, "order_confirmed"), template="order_confirmed", email="a@mail.example", **facts).message
