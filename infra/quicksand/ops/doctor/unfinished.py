@@ -6,6 +6,8 @@ To avoid reading every finished saga, checksums of outboxes and inboxes are comp
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
+import asyncpg
+
 from quicksand.clients.broker import Subscribers, subscriptions
 from quicksand.clients.database import (
     CREATED_ID,
@@ -27,7 +29,7 @@ DUE = "SELECT aggregate_id FROM timers WHERE due_at < now()"
 # An event's id begins with the time of its first cause. The first four bytes are the same for about a minute.
 MINUTE = "substr(uuid_send(id), 1, 4)"
 SUMS = f"SELECT type, {MINUTE}, sum(uuid_hash(id)), count(*) FROM {{}} WHERE id >= $1 AND id < $2 GROUP BY 1, 2"  # noqa: S608  a constant
-EVENTS = "SELECT id, subject FROM {} WHERE id BETWEEN $1 AND $2 AND type = $3"
+PAGE = "SELECT id, subject FROM outbox WHERE id > $1 AND id <= $2 AND type = $3 ORDER BY id LIMIT 1000"
 # The last day's events whose ids the checksums do not cover.
 OF_OLD_CAUSES = f"""
     SELECT id, type, subject, {CREATED_ID} AS created FROM outbox WHERE created_at >= $1 AND id < $2 AND {IS_LATE}
@@ -50,8 +52,7 @@ async def subjects(node: Node) -> set[UUID]:
     for publisher, rows in (await from_each(node, OF_OLD_CAUSES, since, first_id(since))).items():
         for name in {name for names in subscribers[publisher].values() for name in names}:
             due = [row for row in rows if name in subscribers[publisher].get(row["type"], ())]
-            handled = {id_ for [id_] in await node[name].fetch(HANDLED, [row["id"] for row in due])}
-            missing = [row for row in due if row["id"] not in handled]
+            missing = await _unhandled(node[name], due)
             found |= {row["subject"] for row in missing if row["created"] >= first.of(name, row["type"])}
     return found
 
@@ -67,7 +68,13 @@ async def _undelivered(node: Node, subscribers: Subscribers, first: Joined, *per
             low, high = UUID(bytes=minute.ljust(16, b"\x00")), UUID(bytes=minute.ljust(16, b"\xff"))
             for name in subscribers[publisher].get(type_, ()):
                 if (name, *row) not in received and high >= first.of(name, type_):
-                    published = await node[publisher].fetch(EVENTS.format("outbox"), low, high, type_)
-                    handled = {id_ for id_, _ in await node[name].fetch(EVENTS.format("inbox"), low, high, type_)}
-                    found |= {subject for id_, subject in published if id_ not in handled}
+                    after = low
+                    while page := await node[publisher].fetch(PAGE, after, high, type_):
+                        found |= {event["subject"] for event in await _unhandled(node[name], page)}
+                        after = page[-1]["id"]
     return found
+
+
+async def _unhandled(subscriber: asyncpg.Connection, events: list[asyncpg.Record]) -> list[asyncpg.Record]:
+    handled = {id_ for [id_] in await subscriber.fetch(HANDLED, [event["id"] for event in events])}
+    return [event for event in events if event["id"] not in handled]
