@@ -103,7 +103,9 @@ class History:
         self.stripe.responses_to_lose = self.chance.randint(1, 2)
 
     async def wait(self):
-        await self.system.advance(seconds=self.chance.choice([1, 6, 6, HOLD_SECONDS]))
+        if (seconds := self.chance.choice([1, 6, 6, HOLD_SECONDS])) == HOLD_SECONDS:
+            self.done.append("expiry")
+        await self.system.advance(seconds=seconds)
 
     async def save(self):
         self.backup = await self.subject.backup()
@@ -126,6 +128,8 @@ async def check_history(subject, seed):
     assert (await subject.rows("parked"), await subject.findings()) == ([], []), history
     assert intent["status"] in ("succeeded", "canceled"), history
     assert taken in (0, history.by_hand, *history.captures), history
+    if "capture" in history.done and not {"cancel", "release_by_hand", "expiry", "restore"} & {*history.done}:
+        assert taken, history
     assert account.total("succeeded") == (taken if is_cancelled else 0), history
     if taken and not is_cancelled:
         assert (payment["status"], payment["amount_cents"]) == ("captured", taken), history
