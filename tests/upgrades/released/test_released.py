@@ -146,7 +146,7 @@ async def test_the_last_release_serves_while_its_databases_are_migrated(
             group.create_task(load.run(100_000, 20, {"tok_ok": 1}))
             await more_orders()
             for name in DATABASES:
-                job = partial(services.migrate, own_stack.layout, own_stack.plan, name, while_serving=True)
+                job = partial(services.migrate, own_stack.layout, own_stack.plan, name, "--while-serving")
                 assert await asyncio.to_thread(job) == ""
             await more_orders()
             load.stop()
