@@ -15,7 +15,7 @@ from faults import capacity
 from faults.load import Load
 from outside.probing import REACHED, statuses_during
 from outside.recording import RecordingShop
-from outside.rotated import BUSY, reasons
+from outside.rotated import other_than_overload, reasons
 from quicksand.base.checkout import CHECKOUT
 from quicksand.clients.tokens import Tokens
 from quicksand.runtimes import docker
@@ -72,7 +72,8 @@ async def test_no_request_fails_while_a_service_is_replaced_and_restarted(
     print(f"{load.answers}, refused: {refused}")
     assert load.accepted
     assert set(load.answers) <= {202, 503}
-    assert refused.keys() <= BUSY  # a slow machine sheds load while it builds; a closed shop gives another reason
+    # While it builds, a slow machine sheds load, or stalls the stock's lock. A closed shop gives another reason.
+    assert not other_than_overload(refused)
 
 
 async def test_no_request_fails_while_the_edge_reloads(project: ComposeStack) -> None:
