@@ -28,6 +28,7 @@ OPTIONS = (
 )
 LONGEST_MESSAGE = 64 * 1024 * 1024  # a picture
 SHOWN_ERRORS = 10
+NAVIGATED = "Inspected target navigated or closed"  # the error of a script that a navigation has interrupted
 
 
 class Page:
@@ -79,9 +80,18 @@ class Page:
             await self.tell("Input.dispatchKeyEvent", type=what, key=key, windowsVirtualKeyCode=code, **more)
 
     async def until(self, condition: str, seconds: float = PATIENCE_SECONDS) -> None:
-        """Wait until the script comes to something true."""
+        """Wait until the script comes to something true, in this document or in one that replaces it."""
+
+        async def holds() -> bool:
+            try:
+                return await self.run(f"Boolean({condition})")
+            except AssertionError as error:
+                if NAVIGATED not in str(error):
+                    raise
+                return False
+
         try:
-            await eventually(lambda: self.run(f"Boolean({condition})"), bool, seconds=seconds, poll_seconds=0.2)
+            await eventually(holds, bool, seconds=seconds, poll_seconds=0.2)
         except AssertionError as error:
             seen = (await self.run("document.body?.innerText"), *self.complaints, *self._network_errors[-SHOWN_ERRORS:])
             raise AssertionError("\n".join([f"{condition}: {error}", *map(str, seen)])) from None
