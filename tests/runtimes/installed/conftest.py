@@ -50,7 +50,8 @@ class User:
 @pytest.fixture(scope="session")
 def user(tmp_path_factory: pytest.TempPathFactory) -> User:
     """One for all tests, so that the libraries are installed once."""
-    kept = {name: value for name, value in os.environ.items() if name not in ("STACK", "BASE_PORT", "RUNTIME")}
+    ours = ("STACK", "BASE_PORT", "RUNTIME", "PYTEST_ADDOPTS")
+    kept = {name: value for name, value in os.environ.items() if name not in ours}
     return User(tmp_path_factory.mktemp("empty"), kept | {"XDG_DATA_HOME": str(tmp_path_factory.mktemp("my data"))})
 
 
