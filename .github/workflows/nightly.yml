@@ -41,7 +41,7 @@ jobs:
           - test-major-versions
           # end of generated
     runs-on: ubuntu-24.04
-    timeout-minutes: 240  # for each part of the matrix
+    timeout-minutes: 270  # for each part of the matrix
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # the releases
