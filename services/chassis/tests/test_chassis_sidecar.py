@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from uuid import uuid8
 
 import asyncpg
 import pytest
@@ -10,14 +11,14 @@ from sqlalchemy import text
 
 from chassis.backfill import history, rebuild
 from chassis.backfill.options import BackfillError
-from chassis.data import Database
+from chassis.data import ContentionError, Database
 from chassis.messaging import Contract, Event, emit
 from chassis.messaging.publishing.dropping import drop
 from chassis.schema import chassis_migrations, metrics
 from chassis.schema.days import rotate_days
 from chassis.schema.migrations import UnreadableError, check_migrated, upgrade
 from chassis.schema.namespace import relocated
-from chassis.sidecar import key_of, subject_for
+from chassis.sidecar import Subject, key_of, subject_for
 from chassis.testing.databases import create
 from chassis.testing.provisioning import connected
 
@@ -93,6 +94,23 @@ async def test_the_subject_follows_from_entity_and_key(sidecar, app):
         assert await key_of(transaction, "item", subjects[4]) == "ä/7"
         assert await key_of(transaction, "member", subjects[4]) is None
         assert (await subject_for(transaction, "member", 7)).id != subjects[0]
+
+
+@pytest.mark.parametrize("is_moved_meanwhile", [False, True])
+async def test_a_reply_is_retried_if_its_subject_is_still_in_the_intake(sidecar, app, is_moved_meanwhile):
+    """A restore or a failover puts an event back into the intake, although it has been published."""
+    subject, lost = await count(app, 1, 1), uuid8()
+    async with sidecar.database.transaction("test") as transaction:
+        await transaction.rows.lock_ahead(Subject, [subject], 1)
+        if is_moved_meanwhile:
+            await sidecar.intake.move()
+        with pytest.raises(ContentionError):
+            await key_of(transaction, "item", subject)
+        assert await key_of(transaction, "item", lost) is None
+
+    await sidecar.intake.move()
+    async with sidecar.database.transaction("test") as transaction:
+        assert await key_of(transaction, "item", subject) == "1"
 
 
 @pytest.mark.parametrize(

@@ -5,13 +5,18 @@ from uuid import UUID
 from sqlalchemy import text
 from sqlalchemy.orm import Mapped
 
-from chassis.data import Aggregate, Changes, Transaction
+from chassis.data import Aggregate, Changes, ContentionError, Transaction
 
 CREATE = text("""
     WITH created AS (
         INSERT INTO chassis_subjects (id, partition, version, entity, key)
         VALUES (subject_of(:entity, :key), :partition, 0, :entity, :key) ON CONFLICT DO NOTHING)
     SELECT subject_of(:entity, :key)
+""")
+# One statement, so that an event that is leaving the intake is found on one side.
+IS_COMING = text("""
+    SELECT EXISTS (SELECT FROM chassis_subjects WHERE id = :id)
+        OR EXISTS (SELECT FROM chassis_intake WHERE subject = :id)
 """)
 
 
@@ -34,8 +39,16 @@ async def key_of(changes: Changes, entity: str, subject: UUID) -> str | None:
 
     `entity` is the first word of the event's type, such as `loan`. Returns `None` if the subject belongs to another
     entity, or was created by another service.
+
+    Raises `ContentionError`, so that the handler is retried, while the subject's first event waits in `chassis_intake`.
+    A restore or a failover can put it back there after it has been published.
     """
     row = await changes.locked(Subject, subject)
+    # The intake has no index on the subject, so only the ids that `subject_of` can have made are searched.
+    if row is None and subject.version == 8 and isinstance(changes, Transaction):
+        [[is_coming]] = await changes.access.fetch(IS_COMING, {"id": subject})
+        if is_coming:
+            raise ContentionError(f"the first event of {subject} has not left chassis_intake yet")
     return row.key if row and row.entity == entity else None
 
 
