@@ -8,7 +8,7 @@ from quicksand.failover.node import FailoverError, Node
 
 TIMEOUT_SECONDS = 60.0
 POLL_SECONDS = 0.05
-ATTEMPTS = 5
+RETRY_SECONDS = 0.25
 NO_CANDIDATE = "no good candidates"  # Patroni's error if the standby did not respond within two seconds
 Report = Callable[[str], None]
 
@@ -35,12 +35,15 @@ def switch_over(nodes: Sequence[Node], password: str, report: Report, timeout_se
 
 
 def _request(leader: Node, old: str, new: str, password: str, timeout_seconds: float) -> str:
-    """Request the switchover, and retry if the standby was too busy to respond. Returns the error, if any."""
-    for _ in range(ATTEMPTS):
-        rejection = leader.switch_over(old, new, password, timeout_seconds)
-        if NO_CANDIDATE not in rejection:
+    """Request the switchover. Returns the error, if any.
+
+    Retries while the standby does not respond to the primary, for half of the timeout: the switchover needs the rest.
+    """
+    deadline = time.monotonic() + timeout_seconds / 2
+    while NO_CANDIDATE in (rejection := leader.switch_over(old, new, password, timeout_seconds)):
+        if time.monotonic() > deadline:
             break
-        time.sleep(POLL_SECONDS)
+        time.sleep(RETRY_SECONDS)
     return rejection
 
 

@@ -10,7 +10,7 @@ from threading import Thread, Timer
 
 import pytest
 
-from quicksand.failover import FailoverError, Node, hand_over, switch, switch_over
+from quicksand.failover import FailoverError, Node, hand_over, switch_over
 
 Answers = dict[str, tuple[int, str]]  # by method and path
 
@@ -99,10 +99,7 @@ def test_a_refusal_is_passed_on_in_patronis_words(node: Callable[[str, Answers],
         switch_over(nodes, "secret", print)
 
 
-def test_a_standby_that_was_too_busy_to_answer_is_asked_again(
-    node: Callable[[str, Answers], Node], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(switch, "ATTEMPTS", 1000)  # here they take no time
+def test_a_standby_that_was_too_busy_to_answer_is_asked_again(node: Callable[[str, Answers], Node]) -> None:
     first = {**LEADS, "POST /switchover": (412, "switchover is not possible: no good candidates have been found")}
     second = dict(FOLLOWS)
     nodes = [node("a", first), node("b", second)]
@@ -112,8 +109,14 @@ def test_a_standby_that_was_too_busy_to_answer_is_asked_again(
         first.update({"POST /switchover": (200, ""), **FOLLOWS})
         second.update(LEADS)
 
-    Timer(0.1, answer_later).start()
-    assert switch_over(nodes, "secret", print, timeout_seconds=5) == nodes[1]
+    Timer(1, answer_later).start()
+    assert switch_over(nodes, "secret", print) == nodes[1]
+
+
+def test_a_standby_that_stays_silent_ends_the_switchover(node: Callable[[str, Answers], Node]) -> None:
+    nodes = [node("a", {**LEADS, "POST /switchover": (412, "no good candidates")}), node("b", FOLLOWS)]
+    with pytest.raises(FailoverError, match=r"no good candidates|b is not the primary after"):
+        switch_over(nodes, "secret", print, timeout_seconds=1)
 
 
 def primary_of(standby: Node, status: int = 200, response: str = "") -> Answers:
