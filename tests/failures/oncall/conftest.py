@@ -22,8 +22,7 @@ def oncall_stack() -> Iterator[NativeStack]:
     """ONCALL_STACK gives it another name, and KEEP_STACK=1 leaves it running."""
     stack = NativeStack(os.environ.get("ONCALL_STACK", "oncall"))
     with lock_stack(stack, "ONCALL_STACK"):
-        if not stack.running:
-            stack = NativeStack(stack.name, base_port=free_base())
+        stack = NativeStack(stack.name, base_port=stack.plan.base_port if stack.running else free_base())
         stack.up()
         yield stack
         if "KEEP_STACK" not in os.environ:
@@ -43,4 +42,4 @@ async def system(oncall_stack: NativeStack, request: pytest.FixtureRequest, tmp_
         yield system
     if request.session.testsfailed > failed and "KEEP_STACK" not in os.environ:  # its incident may not be repaired
         await asyncio.to_thread(oncall_stack.down, volumes=True)
-        await asyncio.to_thread(NativeStack(oncall_stack.name, base_port=free_base()).up)
+        await asyncio.to_thread(oncall_stack.up)
