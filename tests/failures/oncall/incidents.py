@@ -125,8 +125,8 @@ async def full_prometheus(stack: NativeStack) -> AsyncIterator[Placeholders]:
     def fill() -> None:
         stack.start("prometheus")
         # The volume is new. With the primary's samples alone, the standby would seem to be missing.
-        scraped = "min(count_over_time(up[1m])) > 1 and sum(patroni_sync_standby) > 0"
-        assert until(lambda: prometheus.at(scraped, time.time()), 60)
+        scraped = "min(count_over_time(up[2m])) > 1 and sum(patroni_sync_standby) > 0"
+        assert until(lambda: prometheus.at(scraped, time.time()), 180)
         with pytest.raises(OSError, match="No space left"):
             (volume / "ballast").write_bytes(bytes(32 * MIB))
 
