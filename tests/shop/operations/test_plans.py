@@ -48,6 +48,7 @@ READ_ALL = {
     "BACKLOG": "counts what is pending",
     "COUNT_DISPUTED": "reads the payments that are being polled, every 10 s",
     "INTAKE": "an erasure waits for what is pending",
+    "IS_COMING": "reads what is pending, for a sidecar's unknown subject; the backlog drains without waiting for it",
     "INVALID_IDS": "reads what is pending, every 15 s",
     "BOOKED": "a whole day",
     "UNPOLLED": "the calls of three days, once a day",

@@ -13,10 +13,12 @@ CREATE = text("""
         VALUES (subject_of(:entity, :key), :partition, 0, :entity, :key) ON CONFLICT DO NOTHING)
     SELECT subject_of(:entity, :key)
 """)
-# One statement, so that an event that is leaving the intake is found on one side.
+# One statement, so that an event that is leaving the intake is found on one side. The ORDER BY makes it read through
+# the index, because the intake keeps the empty pages of its largest backlog.
 IS_COMING = text("""
     SELECT EXISTS (SELECT FROM chassis_subjects WHERE id = :id)
-        OR EXISTS (SELECT FROM chassis_intake WHERE subject = :id)
+        OR EXISTS (SELECT FROM (SELECT subject FROM chassis_intake ORDER BY position OFFSET 0) AS pending
+                   WHERE subject = :id)
 """)
 
 
