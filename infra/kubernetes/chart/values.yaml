@@ -178,7 +178,7 @@ monitoring:
   storage: 2Gi                            # for Prometheus
   smallStorage: 1Gi                       # for Alertmanager's silences, and again for the Pushgateway's metrics
   resources:                              # for Prometheus
-    requests: {cpu: 50m, memory: 160Mi}
+    requests: {cpu: 250m, memory: 160Mi}  # with less, scrapes time out while pods start on its node, and TargetDown pages
     # generated: prometheus, from services/*/service.toml by `quicksand generate`
     limits: {memory: 448Mi}
     # end of generated

@@ -163,3 +163,10 @@ spec:
 requests: {cpu: 10m, memory: 32Mi}
 limits: {memory: {{ . }}}
 {{- end }}
+
+{{/* For the simulators and the workload exporter. It takes the memory limit. A busy node divides its CPU by the requests:
+     with less than a starting service's, their scrapes time out during a rollout, and TargetDown pages. */}}
+{{- define "quicksand.pythonResources" -}}
+requests: {cpu: 100m, memory: 32Mi}
+limits: {memory: {{ . }}}
+{{- end }}

@@ -76,7 +76,7 @@ spec:
   template:
     {{- include "quicksand.pod" (merge (dict "user" 10001 "networks" (list "monitoring") "values" .Values.monitoring.pod "account" "workload-reader") $it) | nindent 4 }}
       containers:
-        - {{- include "quicksand.container" (dict "root" . "name" "exporter" "image" (include "quicksand.image" (dict "root" . "name" "tools")) "resources" (include "quicksand.smallResources" "96Mi" | fromYaml)) | nindent 10 }}
+        - {{- include "quicksand.container" (dict "root" . "name" "exporter" "image" (include "quicksand.image" (dict "root" . "name" "tools")) "resources" (include "quicksand.pythonResources" "96Mi" | fromYaml)) | nindent 10 }}
           command: [python, -m, quicksand.runtimes.kubernetes.in_cluster.workloads]
           ports: [{name: metrics, containerPort: 8080}]
           startupProbe: {httpGet: {path: /healthz, port: metrics}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 150}

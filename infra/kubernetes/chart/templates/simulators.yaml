@@ -19,7 +19,7 @@ spec:
   template:
     {{- include "quicksand.pod" (merge (dict "user" $simulator.user "networks" $simulator.networks "values" $.Values.simulators.pod "stateful" true) $it) | nindent 4 }}
       containers:
-        - {{- include "quicksand.container" (merge (dict "image" $image "resources" (include "quicksand.smallResources" $simulator.memory | fromYaml) "env" $env) $it) | nindent 10 }}
+        - {{- include "quicksand.container" (merge (dict "image" $image "resources" (include "quicksand.pythonResources" $simulator.memory | fromYaml) "env" $env) $it) | nindent 10 }}
           {{- with pick $simulator "command" "args" }}{{ toYaml . | nindent 10 }}{{ end }}
           ports:
             {{- range $protocol, $port := $simulator.ports }}
