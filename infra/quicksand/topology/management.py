@@ -10,7 +10,7 @@ import urllib.error
 import urllib.request
 from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
+from functools import lru_cache, partial
 from typing import Any
 from urllib.parse import quote, urlencode
 
@@ -38,8 +38,7 @@ class Management:
         self.user = user
         token = base64.b64encode(f"{user}:{password}".encode()).decode()
         self._headers = {"Authorization": f"Basic {token}", "Content-Type": "application/json"}
-        tls_handlers = [urllib.request.HTTPSHandler(context=tls)] if tls else []
-        self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *tls_handlers)
+        self._opener = _opener(tls)
 
     def get(self, *path: str, **query: str) -> Any:
         """Get a resource, escaping the path segments and the query. A 500 is retried. Raises `ManagementError`."""
@@ -115,6 +114,12 @@ class Management:
                 print(f"waiting up to {seconds:g} s for the broker at {self.url}: {fault}", file=sys.stderr)
                 reported = True
             time.sleep(POLL_SECONDS)
+
+
+@lru_cache(maxsize=2)
+def _opener(tls: ssl.SSLContext | None) -> urllib.request.OpenerDirector:
+    """Return a shared opener. A new one would hold a copy of the system's certificates until a garbage collection."""
+    return urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
 
 
 def _parsed(content: bytes) -> Any:
